@@ -133,17 +133,21 @@ scenario(
 );
 
 for (const [name, screen] of Object.entries(SCREENS)) {
-  scenario(`${name}: クリアすると本文の続きを先に勧め、次のパズルには章を添える`, screen, async (page) => {
-    const box = await openLevel(page, zombie);
-    await attack(box, zombie);
-    const offers = await box.locator(".level-onward > *").allTextContents();
-    assert.equal(offers[0], "本文の続きへ");
-    assert.match(offers.at(-1), /^次のパズル\(第 \d+ 章\)$/);
+  scenario(
+    `${name}: クリアすると本文の続きを先に勧め、次のパズルには章を添える`,
+    screen,
+    async (page) => {
+      const box = await openLevel(page, zombie);
+      await attack(box, zombie);
+      const offers = await box.locator(".level-onward > *").allTextContents();
+      assert.equal(offers[0], "本文の続きへ");
+      assert.match(offers.at(-1), /^次のパズル\(第 \d+ 章\)$/);
 
-    await keyboard(button(box, "本文の続きへ"));
-    await assertOnScreen(page.locator(`${ZOMBIE_BOX} + :focus`));
-    assert.equal(await addressOf(page), addressAfter(PAR.length));
-  });
+      await keyboard(button(box, "本文の続きへ"));
+      await assertOnScreen(page.locator(`${ZOMBIE_BOX} + :focus`));
+      assert.equal(await addressOf(page), addressAfter(PAR.length));
+    },
+  );
 }
 
 scenario("ヒントは 3 段で出る", async (page) => {
