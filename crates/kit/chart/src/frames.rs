@@ -39,7 +39,8 @@ impl Timeline {
             let effects = step.effects.iter().filter(|effect| Some(effect.impact) == impact);
             let mut labels: Vec<&str> = effects.map(|effect| effect.label.as_str()).collect();
             labels.dedup();
-            let action = step.marks.first().map(|mark| format!("{}: {}", mark.lane, step.action));
+            let mark = step.marks.first().filter(|_| !step.action.is_empty());
+            let action = mark.map(|mark| format!("{}: {}", mark.lane, step.action));
             frames.push(Frame {
                 step: number,
                 time: step.time,
