@@ -138,7 +138,8 @@ fn setup(check: &Check, terms: Option<&Terms>) -> Result<Setup> {
         Some(terms) => wrap::adapter(terms, &check.command)?,
         None => check.command.clone(),
     };
-    let options = Options { patience: Duration::from_secs(check.patience), ..Options::default() };
+    let patience = Duration::from_secs(check.patience);
+    let options = Options { patience, denies_superuser: true, ..Options::default() };
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     Ok(Setup {
         command,

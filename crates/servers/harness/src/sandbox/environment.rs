@@ -33,12 +33,15 @@ pub struct Options {
     pub patience: Duration,
     /// `true` にすると、待っている操作が [`Error::Interrupted`] で終わる
     pub interrupt: Arc<AtomicBool>,
+    /// SQL のサーバーを、スーパーユーザーでは接続できないようにして起動する。
+    /// プロキシのポートには同じマシンの誰でも接続でき、スーパーユーザーは OS のコマンドを実行できる。
+    pub denies_superuser: bool,
 }
 
 impl Default for Options {
     fn default() -> Options {
         let patience = Duration::from_secs(60);
-        Options { from: None, patience, interrupt: Arc::default() }
+        Options { from: None, patience, interrupt: Arc::default(), denies_superuser: false }
     }
 }
 

@@ -34,6 +34,15 @@ pub const MARIADB_CLIENT_OPTIONS: &str =
 /// MySQL のソケット。[`Sandbox::directory`] からの相対パスである。
 pub const MYSQL_SOCKET: &str = "mysql/socket";
 
+/// [`Options::denies_superuser`](super::Options) のとき、PostgreSQL を初期化するユーザー。
+const POSTGRES_ADMIN: &str = "admin";
+/// [`POSTGRES_USER`] をふつうのユーザーとして作り、スーパーユーザーを接続できなくする文。
+const POSTGRES_WITHOUT_SUPERUSER: &str = "CREATE ROLE postgres LOGIN CREATEDB;
+    ALTER DATABASE postgres OWNER TO postgres; ALTER ROLE admin NOLOGIN";
+/// MySQL と MariaDB の `root` に、データベース `test` の権限だけを残す文。
+const MYSQL_WITHOUT_SUPERUSER: &str = "REVOKE ALL, GRANT OPTION FROM root@localhost;
+    GRANT ALL ON test.* TO root@localhost;\n";
+
 /// データベースと PgBouncer は root では起動しないので、このユーザー ID で動かす。
 const NOBODY: u32 = 65534;
 /// サンドボックスのパスの長さの上限(バイト)。
@@ -209,13 +218,22 @@ impl Sandbox {
         // `cleanup.rs` が `postgres/*/postmaster.pid` を探すので、`postgres` の直下に置く。
         let data = "postgres/data";
         let mut initdb = unprivileged(self.command(Product::Postgres, "initdb")?);
-        initdb.args(["-D", data, "-U", POSTGRES_USER, "-A", "trust", "-E", "UTF8"]);
+        let superuser = if self.options.denies_superuser { POSTGRES_ADMIN } else { POSTGRES_USER };
+        initdb.args(["-D", data, "-U", superuser, "-A", "trust", "-E", "UTF8"]);
         self.output("initdb", initdb.args(["--no-sync", "--no-locale", "--no-clean"]))?;
 
         // 速くするために、fsync を止める。
         // コマンドラインに書くと、時間を測るときに ALTER SYSTEM で戻せない。
         fs::write(self.directory().join(data).join("postgresql.auto.conf"), "fsync = off\n")?;
-        self.launch_postgres("PostgreSQL", data, POSTGRES_PORT)
+        self.launch_postgres("PostgreSQL", data, POSTGRES_PORT)?;
+
+        if self.options.denies_superuser {
+            let mut psql = self.command(Product::Postgres, "psql")?;
+            psql.args(["-X", "-U", superuser, "-d", "postgres", "-c", POSTGRES_WITHOUT_SUPERUSER]);
+            psql.arg("-h").arg(self.directory().join(POSTGRES_SOCKETS));
+            self.output("psql", &mut psql)?;
+        }
+        Ok(())
     }
 
     /// 起動済みの PostgreSQL をコピーし、非同期のレプリカとして起動する。
@@ -290,7 +308,12 @@ impl Sandbox {
         // 新しいバージョンでも、本文の述べる 10.11 の既定にそろえる。
         command.arg("--loose-innodb-snapshot-isolation=OFF");
         self.launch("MariaDB", command, ready_when_logged("ready for connections"))?;
-        self.wait_until_ready()
+        self.wait_until_ready()?;
+
+        if self.options.denies_superuser {
+            self.execute_on_mariadb(MYSQL_WITHOUT_SUPERUSER)?;
+        }
+        Ok(())
     }
 
     /// MariaDB に付属するクライアントから、新しい接続で `sql` を実行し、結果の行を返す。
@@ -317,7 +340,8 @@ impl Sandbox {
 
         // データのディレクトリを初期化する。MySQL は `test` を作らないので、そのときに作らせる。
         let setup = format!("{directory}/setup.sql");
-        write_readable(Path::new(&setup), "CREATE DATABASE test;\n")?;
+        let denial = if self.options.denies_superuser { MYSQL_WITHOUT_SUPERUSER } else { "" };
+        write_readable(Path::new(&setup), &format!("CREATE DATABASE test;\n{denial}"))?;
         let mut initialize = unprivileged(self.command(Product::Mysql, "mysqld")?);
         initialize.args(options).args(["--initialize-insecure", &format!("--init-file={setup}")]);
         self.output("mysqld", &mut initialize)?;

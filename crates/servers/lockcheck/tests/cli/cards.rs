@@ -165,6 +165,23 @@ fn weekly_a_running_server_is_tested_but_not_restarted() -> Result<()> {
 }
 
 #[test]
+#[ignore = "PostgreSQL が要る"]
+fn the_proxy_leads_to_no_superuser() -> Result<()> {
+    // アダプターにできることは、ポートを見つけた同じマシンの誰にでもできる。
+    let script = r#"sql() { psql -X "postgresql://$1@$LOCK_ADDRS/postgres" -c "$2" >/dev/null 2>&1; }
+        sql postgres "CREATE TABLE t$$ ()" && touch usable
+        for user in $(psql -XAt "postgresql://postgres@$LOCK_ADDRS" -c "SELECT rolname FROM pg_roles"); do
+          sql "$user" "COPY (SELECT 1) TO PROGRAM 'cat'" && touch entered
+        done
+        serve"#;
+    let place = Place::new()?;
+    place.shell("run --server postgres --scenario basic --jobs 1 --patience 600", script)?;
+    ensure!(place.path("usable").exists(), "アダプターがテーブルを作れない");
+    ensure!(!place.path("entered").exists(), "プロキシから OS のコマンドを実行できた");
+    Ok(())
+}
+
+#[test]
 #[ignore = "PostgreSQL と Python が要る"]
 fn weekly_a_lock_that_fails_without_faults_gets_that_one_finding() -> Result<()> {
     let place = Place::new()?;

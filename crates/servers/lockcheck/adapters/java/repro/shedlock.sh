@@ -27,7 +27,13 @@ clean_up() {
 }
 trap clean_up EXIT
 
-"${as_owner[@]}" initdb --no-sync --no-locale -A trust -U postgres data >/dev/null
+"${as_owner[@]}" initdb --no-sync --no-locale -A trust -U admin data >/dev/null
+# ポートには同じマシンの誰でも接続できるので、スーパーユーザーでは入れないようにする。
+"${as_owner[@]}" postgres --single -D data postgres >/dev/null <<'SQL'
+CREATE ROLE postgres LOGIN
+ALTER DATABASE postgres OWNER TO postgres
+ALTER ROLE admin NOLOGIN
+SQL
 "${as_owner[@]}" pg_ctl --silent -D data -l log -o "-h 127.0.0.1 -p $port -k $directory" start
 timeout 120 java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Dfile.encoding=UTF-8 \
   -cp 'target/lockcheck/java/lib/*' "$(dirname "$0")/StalledCommit.java" 127.0.0.1:$port
