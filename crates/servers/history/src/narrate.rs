@@ -253,7 +253,6 @@ impl Narrator {
     }
 
     /// 在庫を `left` 個にする書き込みと、その結果を描く。
-    /// `committed` は、書き込みのあとで別の接続から見えた在庫である。
     fn wrote(&mut self, client: Client, left: i64, result: WriteResult, observed: &Observation) {
         let refusal = match (self.worker(client).token, &observed.fence) {
             (Some(token), &Some(Fence::Token(max))) if token < max => {

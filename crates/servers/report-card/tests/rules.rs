@@ -53,8 +53,7 @@ fn event(words: &[&str]) -> Event {
     };
     // 数は、トークンと読んだ値の両方に入れる。判定は、操作に合うほうだけを見る。
     let token = number.map(|it: i64| it.to_string()).unwrap_or_default();
-    // `none` は `Answer` として読めないので、応答のないリクエストになる。
-    let answer = from_value::<Answer>(json!(words[2])).ok();
+    let answer = (words[2] != "none").then(|| from_value::<Answer>(json!(words[2])).unwrap());
     Event::Request {
         client,
         op,

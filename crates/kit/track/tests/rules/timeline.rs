@@ -16,8 +16,7 @@ pub(crate) fn story(setup: Setup, timeline: &str) -> Story {
     let mut events = Vec::new();
     for line in event_lines(timeline) {
         let words: Vec<&str> = line.split_whitespace().collect();
-        let client =
-            Client::ALL.into_iter().find(|it| it.label() == words[1]).unwrap_or(Client::Admin);
+        let client = client(words[1]);
         // 「START ID 個数 箱の数」で、注文が届く。1 箱の検品は 2 秒である。
         if let ["START", id, quantity, boxes] = words[2..] {
             let [id, quantity, boxes] = [id, quantity, boxes].map(|it| it.parse().unwrap());
@@ -71,6 +70,14 @@ fn event_lines(timeline: &str) -> impl Iterator<Item = &str> {
     lines(timeline).filter(|line| !line.starts_with('↑'))
 }
 
+fn client(label: &str) -> Client {
+    if label == "-" {
+        return Client::Admin;
+    }
+    let found = Client::ALL.into_iter().find(|it| it.label() == label);
+    found.unwrap_or_else(|| panic!("{label} というクライアントはいない"))
+}
+
 fn what(words: &[&str]) -> What {
     let lock = Restart::of(Role::Lock, Loss::Unsynced);
     match *words {
@@ -83,7 +90,9 @@ fn what(words: &[&str]) -> What {
         ["FAIL", sentence] => What::Failed(sentence.to_owned().into()),
         ["AUDIT", stock] => What::Audited(stock.parse().unwrap()),
         ["RESTART", "lock"] => What::Restarted(lock),
-        ["RESTART", "lock", ttl] => What::Restarted(Restart { ttl: ttl.parse().ok(), ..lock }),
+        ["RESTART", "lock", ttl] => {
+            What::Restarted(Restart { ttl: Some(ttl.parse().unwrap()), ..lock })
+        }
         ["RESTART", "store"] => What::Restarted(Restart::of(Role::Store, Loss::Unsynced)),
         ["ROLLBACK", "store"] => What::Restarted(Restart::of(Role::Store, Loss::Latest(1))),
         ["STEP", "lock", by] => What::ClockStepped(Clock::Lock, by.parse().unwrap()),

@@ -61,8 +61,10 @@ impl Recorder {
 
     /// `script` に現れる接続をすべて開いてから、文を上から順に送る。
     fn run_script(&self, script: &str) -> Result<Vec<Step>> {
-        // 空行のように、名前と文に分けられない行は読み飛ばす。
-        let lines: Vec<_> = script.lines().filter_map(|it| it.trim().split_once(' ')).collect();
+        let mut lines = Vec::new();
+        for line in script.lines().map(str::trim).filter(|it| !it.is_empty()) {
+            lines.push(line.split_once(' ').with_context(|| format!("接続の名前がない: {line}"))?);
+        }
         let mut sessions = BTreeMap::new();
         for (name, _) in &lines {
             if !sessions.contains_key(name) {

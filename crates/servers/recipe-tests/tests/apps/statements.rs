@@ -31,7 +31,9 @@ pub(crate) fn incident(database: Database, name: &str) -> Result<&'static str> {
 /// `file` のアンカー `name` にある文。コメントだけの残りは除く。
 fn statements(file: &'static str, name: &str) -> Result<Vec<&'static str>> {
     let mut all: Vec<_> = printed(file, name)?.split(';').collect();
-    all.pop();
+    let rest = all.pop().unwrap_or_default();
+    let is_blank = |line: &str| line.trim().is_empty() || line.trim().starts_with("--");
+    ensure!(rest.lines().all(is_blank), "{name} に、; で終わらない文がある: {rest}");
     Ok(all)
 }
 
@@ -138,6 +140,7 @@ fn an_operator_expires_only_the_lease_seen(leases: &mut Leases) -> Result<()> {
 /// そのあとで、A が読み直して書けるかを返す。`register` は、登録の文である。
 fn old_holder_writes_after_an_orm(db: &mut Connection, register: &str) -> Result<bool> {
     let shared = statements(POSTGRES, "shared")?;
+    ensure!(shared.len() == 3, "登録、読み取り、書き込みのほかの文がある: {shared:?}");
     let a = [(":sku", "'X'"), (":token", "1"), (":stock", "97")];
     let b = [(":sku", "'X'"), (":token", "2")];
     db.execute("UPDATE items SET stock = 100, fence_token = 0")?;

@@ -9,7 +9,6 @@
 //! 開くまでは要らない。開く側は theme/search.js にある。どこで文が切れるかは、2 つの間でそろえる。
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::ErrorKind;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
@@ -89,20 +88,13 @@ struct Aliases {
 /// # Errors
 /// 別名の表に誤りがあるとき。書けないとき。
 pub fn write(root: &Path, pages: &[Value]) -> Result<()> {
-    let aliases: Aliases = toml::from_str(&read(root, ALIASES)?).with_context(|| {
-        format!("別名の表 {ALIASES} に誤りがある。次のメッセージが示す行を直す")
-    })?;
+    let aliases: Aliases =
+        toml::from_str(&files::read(&root.join(ALIASES))?).with_context(|| {
+            format!("別名の表 {ALIASES} に誤りがある。次のメッセージが示す行を直す")
+        })?;
     let data = json!({ "aliases": aliases, "pages": pages });
-    let script = format!("{BEGIN}{data};\n{}", read(root, FINDER)?);
+    let script = format!("{BEGIN}{data};\n{}", files::read(&root.join(FINDER))?);
     files::replace(&root.join(FILE), &script)
-}
-
-/// ルートからのパスで指すファイル。なければ空とみなす。検索を置かない本もある。
-fn read(root: &Path, path: &str) -> Result<String> {
-    match std::fs::read_to_string(root.join(path)) {
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(String::new()),
-        read => read.with_context(|| format!("{path} を読めない")),
-    }
 }
 
 /// `chapter` の索引。`[パス, 題, 節, 用語]` の配列である。

@@ -29,7 +29,7 @@ pub(super) fn show(answers: &Answers) -> Result<()> {
     let mut rows: Vec<&Row> = kinds.iter().flatten().collect();
     rows.sort_by_key(|row| row.chapter);
 
-    let summary = files::read_if_present(&root.join("book/SUMMARY.md"))?.unwrap_or_default();
+    let summary = files::read(&root.join("book/SUMMARY.md"))?;
     let parts = parts(&summary);
     for part in rows.chunk_by(|a, b| parts.get(a.chapter - 1) == parts.get(b.chapter - 1)) {
         say(&format!("\n{}", parts.get(part[0].chapter - 1).unwrap_or(&"")));

@@ -1,6 +1,5 @@
 //! ステップの解答を、そのままか、前のステップからの変更として載せる。
 
-use std::fs::read_to_string;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, ensure};
@@ -10,6 +9,7 @@ use similar::{Algorithm, capture_diff_slices};
 use track::judge::{STEPS, Step};
 
 use crate::preprocess::code;
+use crate::system::files;
 
 /// Rust 以外の (言語の名前, 拡張子, ひな型のディレクトリ)。タブは、この順に並ぶ。
 const LANGUAGES: [(&str, &str, &str); 3] =
@@ -45,8 +45,8 @@ pub(super) fn render(
     let mut panels = String::new();
     for Revision { language, old, new } in revisions(root, step, file)? {
         let name = solutions::name_in_project(new.strip_prefix(root)?).context(language)?;
-        let before = read_to_string(old)?;
-        let after = read_to_string(new)?;
+        let before = files::read(&old)?;
+        let after = files::read(&new)?;
         let diff = changes_of_all(&before, &after, names).context(language)?;
         let listing =
             if is_diff { code::changed(&name, &diff) } else { code::listed(&name, &diff) };

@@ -120,10 +120,7 @@ impl<'a> Runs<'a> {
         // mdBook はスタイルシートの名前にハッシュ値を入れるので、本のものを名前で指せない。
         // そこで、スタイルシートとスクリプトのコピーをページの隣に置く。
         if !fresh.is_empty() {
-            // テーマのない本(テストの小さな本)もビルドできるように、ないファイルは空とみなす。
-            let read = |path: &Path| {
-                files::read_if_present(&root.join(path)).map(Option::unwrap_or_default)
-            };
+            let read = |path: &Path| files::read(&root.join(path));
             let sheets = config.html_config().unwrap_or_default().additional_css;
             let sheets = sheets.iter().map(|path| read(path)).collect::<Result<_>>()?;
             fresh.insert(Path::new(FOLDER).join("runs.css"), sheets);

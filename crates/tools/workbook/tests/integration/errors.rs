@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 
-use crate::fixture::{BOOK_TOML, Fixture};
+use crate::fixture::{BOOK_TOML, Fixture, THEME_FILES};
 
 #[test]
 fn a_name_that_leads_nowhere_comes_with_its_remedy() -> Result<()> {
@@ -86,6 +86,18 @@ fn a_missing_output_is_reported() -> Result<()> {
         "{told}"
     );
     assert!(told.contains("cargo test -p tests --test commands"), "{told}");
+    Ok(())
+}
+
+#[test]
+fn a_missing_theme_file_is_named() -> Result<()> {
+    for path in THEME_FILES {
+        let book = Fixture::demo()?;
+        std::fs::remove_file(book.path(path))?;
+        // セルの指す実行のページがあると、再生のスクリプトも読む。
+        let told = book.refusal("{{#table linked 表}}\n")?;
+        assert!(told.contains(&format!("{path} を読めない")), "{told}");
+    }
     Ok(())
 }
 

@@ -27,6 +27,10 @@ smart-punctuation = false
 enable = false
 "#;
 
+/// ビルドが、mdBook を通さずに読むテーマのファイル。小さな本では、どれも空にする。
+pub(crate) const THEME_FILES: [&str; 3] =
+    ["theme/aliases.toml", "theme/search-find.js", "theme/player.js"];
+
 /// 一時のディレクトリにある本。
 pub(crate) struct Fixture {
     folder: TempDir,
@@ -41,6 +45,9 @@ impl Fixture {
         fixture.write("book/SUMMARY.md", "# 目次\n\n- [見本](demo.md)\n- [次](other.md)\n")?;
         fixture.write("book/demo.md", "# 見本\n\n本文。\n")?;
         fixture.write("book/other.md", "# 次\n\n本文。\n")?;
+        for path in THEME_FILES {
+            fixture.write(path, "")?;
+        }
         // 章のテストが固定するのと同じ形で、スナップショットを置く。
         for item in figures_and_tables()? {
             let path = format!("crates/chapters/demo/tests/snapshots/{}.snap.data", item.0.name);

@@ -27,7 +27,9 @@ WAITING = (
 
 
 def split(script):
-    return [it.strip() for it in re.sub("--.*", "", script).split(";")[:-1]]
+    *found, rest = [it.strip() for it in re.sub("--.*", "", script).split(";")]
+    assert not rest, f"; で終わらない文がある: {rest}"
+    return found
 
 
 def printed(anchor):

@@ -33,7 +33,8 @@ class Requests(ShopTest):
         self.assertEqual(stocks(), [100, 100])
         self.assertFalse(views.reserve(99))
         self.assertFalse(views.pay(99, "card"))
-        self.assertEqual(execute(statements("once")[0].replace("1", "99")), 0)
+        (use,) = statements("once")
+        self.assertEqual(execute(use.replace("1", "99")), 0)
 
     def test_a_charge_is_rolled_back_with_the_order(self):
         with transaction.atomic():
@@ -49,7 +50,8 @@ class Requests(ShopTest):
         self.assertEqual(execute("SELECT id FROM outbox WHERE order_id = 41"), ["ship-order-41"])
 
     def test_the_lock_must_stay_until_every_writer_is_converted(self):
-        sell = partial(together, partial(execute, statements("take")[0]))
+        (take,) = statements("take")
+        sell = partial(together, partial(execute, take))
         (read,) = execute("SELECT stock FROM items WHERE id = 42")  # 入荷が、ロックの中で読む
         sell()  # 販売は、ロックを取らなくなった
         execute("UPDATE items SET stock = :stock WHERE id = 42", stock=read + 10)

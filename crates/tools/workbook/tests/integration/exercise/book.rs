@@ -25,6 +25,9 @@ impl Book {
         let book = Book(tempfile::tempdir().unwrap());
         // 本のルートの目印にするだけなので、中身は要らない。
         fs::write(book.0.path().join("book.toml"), "").unwrap();
+        // 一覧は、目次から部の題を引く。この本に、部はない。
+        fs::create_dir(book.0.path().join("book")).unwrap();
+        fs::write(book.0.path().join("book/SUMMARY.md"), "").unwrap();
         let real = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../exercises");
         // `src` は、どの演習も使う共通のコードである。
         for folder in FOLDERS.into_iter().chain(["src"]) {
