@@ -285,6 +285,17 @@
 
   // ── タブ ──
 
+  /** タブの種類(data-tabs)と、読み上げる名前。 */
+  const TAB_KINDS = {
+    language: "言語",
+    database: "データベース",
+    storage: "保存先",
+    queue: "キュー",
+  };
+
+  /** 種類 `kind` で選んだタブを、保存するキー。 */
+  const tabKey = (kind) => `tab:${TAB_KINDS[kind]}`;
+
   /** タブの組。種類(data-tabs)の同じ組は、そろって切り替わる。 */
   const tabGroups = [];
 
@@ -315,13 +326,14 @@
   /** `element` の子をタブで切り替えられるようにする。`number` は、ページの中での組の番号である。 */
   function makeTabs(element, number) {
     const kind = element.dataset.tabs;
+    if (!(kind in TAB_KINDS)) throw new Error(`${kind} というタブの種類はない`);
     const panels = [...element.children];
     const tabs = panels.map((panel, index) => makeTab(panel, `tab-${number}-${index}`));
     for (const tab of tabs) {
       tab.addEventListener("click", () => chooseTab(kind, tab));
       tab.addEventListener("keydown", (event) => onTabKey(event, kind, tabs));
     }
-    element.prepend(make("div", { role: "tablist", ariaLabel: kind }, ...tabs));
+    element.prepend(make("div", { role: "tablist", ariaLabel: TAB_KINDS[kind] }, ...tabs));
     // 初めから隠してある組(解答)は、紙でも 1 つだけを見せる。
     return { kind, tabs, panels, isSingle: panels.some((panel) => panel.hidden) };
   }
@@ -349,7 +361,7 @@
   const languageSelects = [...main.querySelectorAll(".spec:has([data-go]) > h2")].map((heading) => {
     const names = ["Rust", "Go", "Python", "TypeScript"];
     const select = make("select", {}, ...names.map((name) => new Option(name)));
-    select.addEventListener("change", () => chooseTab("言語", select, select.value));
+    select.addEventListener("change", () => chooseTab("language", select, select.value));
     heading.after(make("label", { className: "screen-only" }, "書く言語 ", select));
     return select;
   });
@@ -371,11 +383,11 @@
   /** 種類が `kind` のすべての組を、`tab` で選んだ `name` のタブに切り替え、その名前を覚える。 */
   function chooseTab(kind, tab, name = tab.textContent) {
     const { top } = tab.getBoundingClientRect();
-    save(`tab:${kind}`, name);
+    save(tabKey(kind), name);
     for (const group of tabGroups) {
       if (group.kind === kind) showTab(group, name);
     }
-    if (kind === "言語") showPhrases(name);
+    if (kind === "language") showPhrases(name);
     // 上にある組の高さが変わっても、押したタブは動かさない。
     scrollBy({ top: tab.getBoundingClientRect().top - top, behavior: "instant" });
     tab.focus();
@@ -384,10 +396,10 @@
   // どの組も、前に選んだタブで始める。
   for (const [number, element] of main.querySelectorAll("[data-tabs]").entries()) {
     const group = makeTabs(element, number);
-    showTab(group, load(`tab:${group.kind}`));
+    showTab(group, load(tabKey(group.kind)));
     tabGroups.push(group);
   }
-  showPhrases(load("tab:言語"));
+  showPhrases(load(tabKey("language")));
 
   // ── 配色とページめくり ──
 

@@ -29,26 +29,26 @@ scenario(
     await page.addStyleTag({ content: "* { overflow-anchor: none; }" });
 
     // いちばん下の組のタブを押す。上の組も切り替わって高さが変わるが、押したタブは動かない。
-    const lower = tabs(page.locator('[data-tabs="データベース"]').last(), "MySQL");
+    const lower = tabs(page.locator('[data-tabs="database"]').last(), "MySQL");
     await lower.scrollIntoViewIfNeeded();
     const before = await rectOf(lower);
     await lower.click();
     const after = await rectOf(lower);
     assert.ok(Math.abs(after.top - before.top) <= 1, "押したタブが動いた");
-    await assertShown(page, "言語", "Python");
-    await assertShown(page, "データベース", "MySQL");
+    await assertShown(page, "language", "Python");
+    await assertShown(page, "database", "MySQL");
 
     // 選択は、種類ごとに覚えている。
     await page.goto(RECIPES);
     await tabs(page, "Go").click();
     await page.goto("recipes_payment.html");
-    await assertShown(page, "言語", "Go");
-    await assertShown(page, "データベース", "MySQL");
+    await assertShown(page, "language", "Go");
+    await assertShown(page, "database", "MySQL");
 
     // 紙では、タブが消え、すべての言語が並ぶ。
     await page.goto(RECIPES);
     await page.emulateMedia({ media: "print" });
-    await assertShown(page, "言語", ...LANGUAGES);
+    await assertShown(page, "language", ...LANGUAGES);
     assert.equal(await page.getByRole("tab").count(), 0);
   },
 );
@@ -69,7 +69,7 @@ scenario(
     ]) {
       await page.keyboard.press(key);
       assert.equal(await page.locator('[aria-selected="true"]:focus').textContent(), name, key);
-      await assertShown(page, "言語", name);
+      await assertShown(page, "language", name);
     }
 
     await page.keyboard.press("Tab");
@@ -83,19 +83,19 @@ scenario(
   screenOf(390),
   async (page) => {
     await page.goto("lease.html");
-    await assertShown(page, "言語", "Rust");
+    await assertShown(page, "language", "Rust");
     await tabs(page, "Go").first().click();
     await assertAccessible(page, "[data-tabs]");
 
     // 解答で選んだ言語は、レシピでも選ばれている。
     await page.goto(RECIPES);
-    await assertShown(page, "言語", "Go");
+    await assertShown(page, "language", "Go");
 
     // 解答は、紙でも選んだ言語だけを見せる。「+ func」は、Go の解答が足した行である。
     await page.goto("ownership.html");
     await page.emulateMedia({ media: "print" });
     assert.match(await page.locator(".change:visible").first().innerText(), /^\+ func .*isHeldBy/m);
-    await assertShown(page, "言語", "Go");
+    await assertShown(page, "language", "Go");
   },
 );
 
@@ -104,9 +104,9 @@ scenario(
   NO_SCRIPT,
   async (page) => {
     await page.goto(RECIPES);
-    await assertShown(page, "言語", ...LANGUAGES);
+    await assertShown(page, "language", ...LANGUAGES);
     await page.goto("lease.html");
-    await assertShown(page, "言語", "Rust");
+    await assertShown(page, "language", "Rust");
   },
 );
 
@@ -119,7 +119,7 @@ scenario("仕様のファイルの名前と、応答のない値は、選んだ�
   await language.selectOption("Go");
   assert.match(await spec.innerText(), /worker\.go.*nil/s);
   assert.doesNotMatch(await spec.innerText(), /\.rs|None|await/);
-  await assertShown(page, "言語", "Go");
+  await assertShown(page, "language", "Go");
   await assertAccessible(page, ".spec");
 
   // 解答のタブで選んでも、次のページの仕様に引き継がれる。

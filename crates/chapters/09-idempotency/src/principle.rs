@@ -1,6 +1,6 @@
 //! 注文を届いた順に記録するログに、比べるものを替えて、同じ障害を与える。時間の単位は秒である。
 
-use chart::{Effect, Impact, Kind, Lane, Pen, State, Status, Timeline};
+use chart::{Effect, Impact, Kind, Lane, Pen, State, Status, TimeUnit, Timeline};
 use model_types::Client::{A, B};
 use pinning::{RunCell, RunTable};
 
@@ -157,7 +157,7 @@ fn timeline(title: &str, compares: &'static [Compared], second: Request) -> Time
         pen.end(now + 1);
     }
     let outcome = format!("ログには、注文が {} の順に残った", log.to_text());
-    Timeline { unit: "秒".to_owned(), outcome, ..pen.finish() }
+    Timeline { unit: TimeUnit::Seconds, outcome, ..pen.finish() }
 }
 
 /// 比べるものと障害の組ごとの、結果の表。

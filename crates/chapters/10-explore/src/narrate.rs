@@ -1,9 +1,9 @@
 //! 手の列を、時系列の図にする。
 
-use chart::{Effect, Kind, Lane, Pen, State as Look, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State as Look, TimeUnit, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
 use model_types::Client::{self, A, B};
-use model_types::{belief_bar, rival_lanes, show_believers};
+use model_types::{HarmKind, belief_bar, rival_lanes, show_believers};
 
 use crate::model::{Action, Design, Event, Orders, Shop, State, Write};
 
@@ -74,7 +74,7 @@ impl Narrate for Shop {
         for (sent, by) in narrator.overtaken {
             timeline.steps[sent].fault(&by, "あとの書込より遅れる");
         }
-        Ok(Timeline { unit: String::new(), outcome: narrator.outcome, ..timeline })
+        Ok(Timeline { unit: TimeUnit::Untimed, outcome: narrator.outcome, ..timeline })
     }
 }
 
@@ -176,7 +176,7 @@ impl Narrator {
         if right != value {
             // 前に消えた更新の分が、合わないままのこともある。
             let erases = (overwritten & !now != 0).then_some(self.written_at);
-            self.pen.effect(Effect { erases, ..Effect::harm(STOCK, "更新の消失") });
+            self.pen.effect(Effect { erases, ..HarmKind::LostUpdate.on(STOCK) });
             let lost = value.abs_diff(right);
             self.outcome = format!(
                 "在庫は {value} になった。正しくは {right} で、{lost} 個を引く更新が消えた"

@@ -7,7 +7,8 @@
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
+use model_types::HarmKind;
 use pinning::{Judged, Progress};
 
 const MALL: &str = "モール";
@@ -328,7 +329,7 @@ impl World {
         self.landed.push(client);
         match self.landed[..] {
             [.., B, A] => {
-                let lost = Effect::harm(MALL, "更新の消失").erasing(self.landed_step);
+                let lost = HarmKind::LostUpdate.on(MALL).erasing(self.landed_step);
                 // 同期が控えていれば、あとで正しい値に戻る害である。
                 let is_containable = self.agenda.iter().any(|it| matches!(it, (_, Event::Sync)));
                 self.pen.effect(Effect { is_containable, ..lost });
@@ -381,7 +382,7 @@ impl World {
             _ => ("が残る", format!("B の {stock} が最後に残った")),
         };
         let progress = self.progress();
-        let timeline = Timeline { unit: "秒".to_owned(), outcome, ..self.pen.finish() };
+        let timeline = Timeline { unit: TimeUnit::Seconds, outcome, ..self.pen.finish() };
         (format!("{stock} {words}"), Judged::new(timeline, &progress))
     }
 }

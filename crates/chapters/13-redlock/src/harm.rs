@@ -3,7 +3,7 @@
 use chart::Effect;
 use model_check::{Transition, judge};
 use model_types::Property::{AcceptedNeverGoBack, NewestServed, NoLostUpdate, OneValid};
-use model_types::{Event, ObservedEvent, Property, PropertyMonitor};
+use model_types::{Event, HarmKind, ObservedEvent, Property, PropertyMonitor};
 
 use crate::cluster::{Action, CLIENTS, Cluster};
 use crate::row::Stock;
@@ -41,7 +41,7 @@ pub(crate) fn assess(
             format!("{client} の書き込みは受理されたが、在庫には {left} が残った"),
         ),
         Some(OneValid) => (
-            Effect::harm(&client.to_string(), "有効な持ち主が 2 人"),
+            HarmKind::TwoHolders.on(&client.to_string()),
             "A と B が、同時に有効な持ち主になった".to_owned(),
         ),
         Some(NoLostUpdate) => {
@@ -49,7 +49,7 @@ pub(crate) fn assess(
             let loser = last.before.row.stock.by?;
             let right = Stock::last_amount();
             let outcome = format!("{loser} の更新が消え、{right} のはずの在庫が {left} になった");
-            (Effect::harm(STOCK, "更新の消失").erasing(written), outcome)
+            (HarmKind::LostUpdate.on(STOCK).erasing(written), outcome)
         }
         Some(AcceptedNeverGoBack) => (
             Effect::harm(STOCK, "古い持ち主"),
@@ -57,7 +57,7 @@ pub(crate) fn assess(
         ),
         // `HARMS` の残りは、`NewestServed` だけである。
         Some(_) => {
-            (Effect::harm(STOCK, "持ち主を拒否"), format!("いまの持ち主の {client} が拒否された"))
+            (HarmKind::HolderRejected.on(STOCK), format!("いまの持ち主の {client} が拒否された"))
         }
         None if event == Some(Event::Rejected) && is_stale => (
             Effect::protection(STOCK, "消失を防止"),

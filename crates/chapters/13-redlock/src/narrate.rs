@@ -1,15 +1,12 @@
 //! 手の名前と、手の列の図。図に書く成否は、どれもモデルを実行した結果から取る。
 
-use chart::{Arrow, Kind, Lane, Mark, State as Look, Step, Stop, Timeline, Verdict};
+use chart::{Arrow, Kind, Lane, Mark, State as Look, Step, Stop, TimeUnit, Timeline, Verdict};
 use model_check::{Model as _, Narrate, NotEnabled, Transition};
-use model_types::{Client, Nodes, belief_bar, node_name, rival_lanes};
+use model_types::{Client, DOUBLE_ACQUISITION, Nodes, belief_bar, node_name, rival_lanes};
 
 use crate::cluster::{Action, CLIENTS, Cluster, Phase, State, Work};
 use crate::harm::{self, STOCK};
 use crate::row::Guard;
-
-/// 2 人とも持っているつもりの間を示すレーンの名前。
-const DOUBLE: &str = "二重取得";
 
 impl Narrate for Cluster {
     fn key(&self, action: Action) -> String {
@@ -98,7 +95,7 @@ fn opening(cluster: &Cluster, title: &str) -> Timeline {
         lanes.push(Lane::new(STOCK, Kind::Store));
     }
 
-    let mut timeline = Timeline::new(title, "秒", lanes);
+    let mut timeline = Timeline::new(title, TimeUnit::Seconds, lanes);
     timeline.steps[0].fact("TTL", cluster.rules.ttl.to_string());
     timeline.steps[0].fact("マージン", cluster.rules.margin.to_string());
     if let Some(look) = stock_look(cluster, &cluster.start()) {
@@ -363,7 +360,10 @@ impl Narrator<'_> {
 fn looks(cluster: &Cluster, state: &State) -> Vec<(String, Look)> {
     let is_double = CLIENTS.iter().all(|it| state.deadline(*it).is_some());
     // 二重取得の帯、クライアント、ノード、在庫の順に並べる。
-    let mut all = vec![(DOUBLE.into(), if is_double { Look::solid("") } else { Look::default() })];
+    let mut all = vec![(
+        DOUBLE_ACQUISITION.into(),
+        if is_double { Look::solid("") } else { Look::default() },
+    )];
     all.extend(CLIENTS.map(|client| (client.to_string(), belief(cluster, state, client))));
     for node in cluster.all().iter() {
         let holder = state.nodes[node].holder().map(|it| it.to_string());

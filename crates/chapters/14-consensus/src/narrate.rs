@@ -5,9 +5,9 @@ mod logs;
 mod pair;
 mod renewal;
 
-use chart::{Effect, Kind, Lane, Pen, State, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State, TimeUnit, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
-use model_types::{Clients, Event, ObservedEvent, Token, node_name, show_believers};
+use model_types::{Clients, Event, HarmKind, ObservedEvent, Token, node_name, show_believers};
 
 use crate::cluster::{CLIENTS, NODES};
 use crate::log::{Command, Entry};
@@ -50,10 +50,14 @@ impl Harm {
     fn words(self) -> (&'static str, &'static str) {
         match self {
             Harm::TwoLeaders => ("リーダーの重複", "同じタームに、リーダーが 2 台できた"),
-            Harm::ErasedCommit => ("コミットの消失", "コミット済みの取得が、ログから消えた"),
-            Harm::TwoHolders => ("有効な持ち主が 2 人", "A と B が、同時に有効な持ち主になった"),
+            Harm::ErasedCommit => {
+                (HarmKind::LostCommit.word(), "コミット済みの取得が、ログから消えた")
+            }
+            Harm::TwoHolders => {
+                (HarmKind::TwoHolders.word(), "A と B が、同時に有効な持ち主になった")
+            }
             Harm::StaleToken => {
-                ("トークンが増えない", "持ち主は重ならないが、トークンが増えなかった")
+                (HarmKind::TokenReused.word(), "持ち主は重ならないが、トークンが増えなかった")
             }
         }
     }
@@ -140,7 +144,7 @@ fn draw_steps<M: Narrate>(
         show(model, &mut pen, &step.after);
         pen.end(notes.now);
     }
-    Ok(Timeline { unit: "秒".to_owned(), outcome: notes.outcome(), ..pen.finish() })
+    Ok(Timeline { unit: TimeUnit::Seconds, outcome: notes.outcome(), ..pen.finish() })
 }
 
 /// `lanes` のあとに、`count` 台のノードのレーンを足す。

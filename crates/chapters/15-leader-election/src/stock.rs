@@ -2,7 +2,7 @@
 
 use chart::{Effect, Kind, Lane, Pen, State};
 use model_types::Client::{self, A, B};
-use model_types::{Deduction, Ledger, Token};
+use model_types::{Deduction, HarmKind, Ledger, Token};
 use pinning::Progress;
 use read_modify_write::store::Store;
 use track::{Disk, INITIAL_STOCK, Reply, Request};
@@ -140,7 +140,7 @@ impl Stock {
             pen.effect(Effect::protection(LANE, &format!("{} を保護", self.count())));
             return Stage::Fenced;
         }
-        pen.effect(Effect::harm(LANE, "持ち主を拒否"));
+        pen.effect(HarmKind::HolderRejected.on(LANE));
         Stage::Rejected
     }
 

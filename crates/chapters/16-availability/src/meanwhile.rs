@@ -1,6 +1,6 @@
 //! 延長できないまま期限を迎えた A が、止まるか、出荷を続けるかを比べる。時間の単位は秒である。
 
-use chart::{Kind, Lane, Pen, State, Stop, Timeline};
+use chart::{Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
 use leader_election::{Ending, Stock};
 use lease::lock::Lock;
 use model_types::Client::{self, A, B};
@@ -64,7 +64,7 @@ pub fn run(title: &str, policy: Policy, cause: Cause) -> (Ending, Judged) {
         (_, Cause::CutOff) => &[A, B],
     };
     let outcome = world.stock.outcome();
-    let timeline = Timeline { unit: "秒".to_owned(), outcome, ..world.pen.finish() };
+    let timeline = Timeline { unit: TimeUnit::Seconds, outcome, ..world.pen.finish() };
     (world.stock.ending(), Judged::new(timeline, &world.stock.progress(workers)))
 }
 

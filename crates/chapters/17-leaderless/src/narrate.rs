@@ -1,6 +1,6 @@
 //! 手の名前と、手の列の図。図に書く成否と害は、どれもモデルとモニターの結果から取る。
 
-use chart::{Arrow, Effect, Kind, Lane, Mark, Step, Timeline, Verdict};
+use chart::{Arrow, Effect, Kind, Lane, Mark, Step, TimeUnit, Timeline, Verdict};
 use model_check::{Model as _, Narrate, NotEnabled, Transition, judge};
 use model_types::Nodes;
 
@@ -25,7 +25,7 @@ impl Narrate for Cluster {
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let run = self.replay(actions)?;
-        let mut timeline = Timeline::new(title, "", lanes(actions));
+        let mut timeline = Timeline::new(title, TimeUnit::Untimed, lanes(actions));
         for node in 0..REPLICAS {
             show_replica(&mut timeline.steps[0], node, &self.start());
         }

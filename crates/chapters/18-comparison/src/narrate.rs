@@ -1,7 +1,7 @@
 //! 実行を図にする。ロックサービスは 1 本のレーンに描くので、外から見て同じ実行は、
 //! 方式が違っても同じ図になる。
 
-use chart::{Effect, Kind, Lane, Pen, State as Look, Stop, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State as Look, Stop, TimeUnit, Timeline};
 use model_check::{Model as _, Narrate, NotEnabled, Transition};
 use model_types::Client::{self, A, B};
 use model_types::{belief_bar, rival_lanes, show_believers};
@@ -55,7 +55,7 @@ impl Narrate for Batch {
             narrator.show(&step.after);
         }
         let outcome = narrator.harm.unwrap_or(narrator.safe_outcome);
-        Ok(Timeline { unit: String::new(), outcome, ..narrator.pen.finish() })
+        Ok(Timeline { unit: TimeUnit::Untimed, outcome, ..narrator.pen.finish() })
     }
 }
 

@@ -1,6 +1,7 @@
 //! 結末の種類と、それを探索の中で見つけるモニター。
 
 use model_check::{Broken, Monitor};
+use model_types::HarmKind;
 
 /// 実行の結末。大きいほど悪い。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,7 +38,7 @@ impl Outcome {
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
-            Outcome::Lost => "更新の消失",
+            Outcome::Lost => HarmKind::LostUpdate.word(),
             Outcome::Overdrawn => "引きすぎ",
             Outcome::Doubled => "二重出荷",
             Outcome::Rewound => "巻き戻り",

@@ -1,6 +1,6 @@
 //! ワーカーが途中で落ち、次のワーカーが初めからやり直すまでを、図のデータにする。
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
 use model_types::Client::{A, B};
 use pinning::{Judged, Progress};
 use track::INITIAL_STOCK;
@@ -51,7 +51,7 @@ pub fn play(title: &str, way: Way, limits: &[usize]) -> Judged {
         tell_crash(&mut pen, by, way, shop);
         pen.end(now);
     }
-    let timeline = Timeline { unit: "秒".to_owned(), outcome: outcome(shop), ..pen.finish() };
+    let timeline = Timeline { unit: TimeUnit::Seconds, outcome: outcome(shop), ..pen.finish() };
     Judged::new(timeline, &progress(shop, end))
 }
 

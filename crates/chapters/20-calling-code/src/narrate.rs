@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use chart::{Effect, Kind, Lane, Pen, State, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State, TimeUnit, Timeline};
 use model_types::Client::{A, B};
-use model_types::{Ledger, RESOURCE};
+use model_types::{HarmKind, Ledger, RESOURCE};
 
 use crate::record::{Action, CLIENTS, Event, Operation};
 
@@ -178,7 +178,7 @@ impl<'a> Narrator<'a> {
             Action::Refused(name) if !other.believed.contains(name.as_str()) => {
                 (name.as_str(), "ロックが残る")
             }
-            Action::Started if other.is_in_job => (who, "二重実行"),
+            Action::Started if other.is_in_job => (who, HarmKind::RanTwice.word()),
             Action::Returned(None) if self.clients[*by].has_failed() => (who, "実行せずに成功"),
             _ => return,
         };
@@ -281,6 +281,6 @@ impl<'a> Narrator<'a> {
             (None, Some(stock)) => format!("在庫 {stock}"),
             (None, None) => self.outcome,
         };
-        Timeline { unit: "秒".to_owned(), outcome, ..self.pen.finish() }
+        Timeline { unit: TimeUnit::Seconds, outcome, ..self.pen.finish() }
     }
 }

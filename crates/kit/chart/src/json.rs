@@ -86,8 +86,8 @@ impl Timeline {
             require(has_colour, "その番号の色はない。")?;
         }
 
-        // レーンの名前と一緒に、題、単位、結末の文字も確かめる。
-        names.extend([&*self.title, &*self.unit, &*self.outcome]);
+        // レーンの名前と一緒に、題と結末の文字も確かめる。
+        names.extend([&*self.title, &*self.outcome]);
         names.into_iter().try_for_each(check_printable)
     }
 

@@ -11,10 +11,10 @@
 //! 記録のし方を決めるのは、使う側である。
 //!
 //! ```
-//! use chart::{Kind, Lane, State, Step, Timeline};
+//! use chart::{Kind, Lane, State, Step, TimeUnit, Timeline};
 //!
-//! let mut timeline =
-//!     Timeline::new("1 つの灯", "秒", vec![Lane::new("灯", Kind::Service).tone(1)]);
+//! let lamp = Lane::new("灯", Kind::Service).tone(1);
+//! let mut timeline = Timeline::new("1 つの灯", TimeUnit::Seconds, vec![lamp]);
 //! timeline.steps[0].change("灯", State::idle("(消灯)"));
 //! let mut on = Step::at(3, "灯がついた。");
 //! on.change("灯", State::solid("点灯"));
@@ -41,6 +41,7 @@ mod plot;
 mod svg;
 mod table;
 mod text;
+mod unit;
 mod vertical;
 
 pub use drawing::Drawing;
@@ -56,3 +57,4 @@ pub use plain::harmless;
 pub use plot::{Axis, Plot};
 pub use table::{Cell, Status, Table, grouped};
 pub use text::wrap;
+pub use unit::TimeUnit;

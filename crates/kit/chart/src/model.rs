@@ -4,14 +4,10 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::unit::TimeUnit;
+
 /// このクレートが読み書きする、時系列の JSON の形式のバージョン。
 pub const VERSION: u32 = 1;
-
-/// 単位のない論理時刻の、[`Timeline::unit`]。
-pub(crate) const LOGICAL: &str = "時刻";
-
-/// 実測した時刻の、[`Timeline::unit`]。
-const MILLISECONDS: &str = "ミリ秒";
 
 /// 時系列。手 0 は始まる前で、レーンの初めの様子だけを持つ。
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,8 +17,8 @@ pub struct Timeline {
     pub version: u32,
     /// 何が起きる図かを 1 行で述べる言葉
     pub title: String,
-    /// 時間の単位。「秒」「ミリ秒」など。単位のない論理時刻では「時刻」、順序しかない実行では空
-    pub unit: String,
+    /// 時間の単位
+    pub unit: TimeUnit,
     /// 結末を述べる 1 行の文。結末を判定しない時系列では空
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub outcome: String,
@@ -297,11 +293,11 @@ impl Verdict {
 impl Timeline {
     /// 手 0 だけの時系列。
     #[must_use]
-    pub fn new(title: &str, unit: &str, lanes: Vec<Lane>) -> Timeline {
+    pub fn new(title: &str, unit: TimeUnit, lanes: Vec<Lane>) -> Timeline {
         Timeline {
             version: VERSION,
             title: title.to_owned(),
-            unit: unit.to_owned(),
+            unit,
             outcome: String::new(),
             lanes,
             steps: vec![Step::default()],
@@ -333,10 +329,11 @@ impl Timeline {
     /// 単位をつけた時刻。「時刻 10」や「10 秒」になる。順序しかない実行では空。
     #[must_use]
     pub fn when(&self, time: u64) -> String {
-        match self.unit.as_str() {
-            "" => String::new(),
-            LOGICAL => format!("{LOGICAL} {time}"),
-            unit => format!("{time} {unit}"),
+        let unit = self.unit;
+        match unit {
+            TimeUnit::Untimed => String::new(),
+            TimeUnit::Logical => format!("{unit} {time}"),
+            TimeUnit::Seconds | TimeUnit::Milliseconds => format!("{time} {unit}"),
         }
     }
 
@@ -344,14 +341,14 @@ impl Timeline {
     #[must_use]
     pub fn without_idle_time(mut self) -> Timeline {
         if self.steps.iter().all(|step| step.time == 0) {
-            self.unit.clear();
+            self.unit = TimeUnit::Untimed;
         }
         self
     }
 
     /// 時刻を描くか。
     pub(crate) fn is_timed(&self) -> bool {
-        !self.unit.is_empty()
+        self.unit != TimeUnit::Untimed
     }
 
     /// `step` の文。時刻があれば、前に添える。
@@ -378,11 +375,11 @@ impl Timeline {
             == Some(mark);
         let end = self.steps[number + 1..].iter().find(is_end).filter(|_| is_last);
         let length = end.map_or(0, |end| end.time.saturating_sub(self.steps[number].time));
-        match (length, self.unit.as_str()) {
-            (0, _) | (_, LOGICAL) => label.clone(),
-            (1_000.., MILLISECONDS) => {
+        match (length, self.unit) {
+            (0, _) | (_, TimeUnit::Logical) => label.clone(),
+            (1_000.., TimeUnit::Milliseconds) => {
                 let tenths = length.saturating_add(50) / 100;
-                format!("{}.{} 秒の{label}", tenths / 10, tenths % 10)
+                format!("{}.{} {}の{label}", tenths / 10, tenths % 10, TimeUnit::Seconds)
             }
             (_, unit) => format!("{length} {unit}の{label}"),
         }

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::model::{Arrow, Effect, LOGICAL, Lane, State, Step, Timeline, Verdict};
+use crate::model::{Arrow, Effect, Lane, State, Step, Timeline, Verdict};
+use crate::unit::TimeUnit;
 
 /// 時系列を書く。毎手、すべてのレーンの様子を渡せば、変わったものだけが残る。
 ///
@@ -23,7 +24,8 @@ impl Pen {
     #[must_use]
     pub fn new(title: &str, lanes: Vec<Lane>) -> Pen {
         // 手 0 も `end` で足すので、`Timeline::new` が置く手 0 は除く。
-        let timeline = Timeline { steps: Vec::new(), ..Timeline::new(title, LOGICAL, lanes) };
+        let timeline =
+            Timeline { steps: Vec::new(), ..Timeline::new(title, TimeUnit::Logical, lanes) };
         Pen { timeline, step: Step::default(), looks: BTreeMap::new(), facts: BTreeMap::new() }
     }
 

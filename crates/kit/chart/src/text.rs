@@ -76,7 +76,7 @@ impl Timeline {
 
     /// 見出しと、手ごとの行。幅の変わりやすい出来事を右端に置くので、差分がほかの行に広がらない。
     fn table(&self, last: usize) -> Vec<Vec<String>> {
-        let mut header = vec!["手".to_owned(), self.unit.clone()];
+        let mut header = vec!["手".to_owned(), self.unit.to_string()];
         header.extend(self.lanes.iter().map(|lane| lane.brief().to_owned()));
         let blank = vec![String::new(); header.len()];
         header.push(EVENTS.to_owned());

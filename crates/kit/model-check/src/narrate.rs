@@ -147,7 +147,7 @@ mod tests {
         }
 
         fn draw(&self, title: &str, actions: &[u8]) -> Result<Timeline, NotEnabled> {
-            self.replay(actions).map(|_| Timeline::new(title, "時刻", Vec::new()))
+            self.replay(actions).map(|_| Timeline::new(title, chart::TimeUnit::Logical, Vec::new()))
         }
     }
 

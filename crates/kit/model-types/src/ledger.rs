@@ -5,6 +5,8 @@ use std::cmp::Ordering;
 
 use chart::Effect;
 
+use crate::harm::HarmKind;
+
 /// 注文を在庫から引く、1 回の書き込み。数の単位は、どれも個である。
 #[derive(Clone, Copy, Debug)]
 pub struct Deduction {
@@ -32,7 +34,7 @@ impl Discrepancy {
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
-            Discrepancy::Lost(_) => "更新の消失",
+            Discrepancy::Lost(_) => HarmKind::LostUpdate.word(),
             Discrepancy::Twice => "二重の適用",
         }
     }

@@ -4,6 +4,7 @@
 
 mod clock;
 mod event;
+mod harm;
 mod lanes;
 mod ledger;
 mod monitor;
@@ -15,7 +16,10 @@ pub use chart::{Drawing, Table};
 
 pub use clock::Clock;
 pub use event::{Event, ObservedEvent};
-pub use lanes::{RESOURCE, SERVICE, belief_bar, holder_bar, rival_lanes, show_believers};
+pub use harm::HarmKind;
+pub use lanes::{
+    DOUBLE_ACQUISITION, RESOURCE, SERVICE, belief_bar, holder_bar, rival_lanes, show_believers,
+};
 pub use ledger::{Deduction, Discrepancy, Ledger};
 pub use monitor::{MonitorMemory, PropertyMonitor};
 pub use nodes::{Nodes, node_name};

@@ -282,7 +282,7 @@ mod tests {
 
     fn timeline(name: &str, lane: &str) -> Item {
         let lanes = vec![Lane::new(lane, chart::Kind::Service)];
-        item(name, Content::Timeline(Timeline::new(name, "秒", lanes)))
+        item(name, Content::Timeline(Timeline::new(name, chart::TimeUnit::Seconds, lanes)))
     }
 
     fn table(cell: &str) -> Item {

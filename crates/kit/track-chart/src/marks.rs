@@ -3,6 +3,7 @@
 use std::mem::discriminant;
 
 use chart::{Effect, Timeline};
+use model_types::HarmKind;
 use track::Verb;
 use track::engine::{Client, Defence, Event, Finding, Harm, Properties, Property, Story, What};
 
@@ -83,17 +84,17 @@ impl Sketch {
             Harm::LostUpdate { lost, .. } if lost.is_empty() => (STOCK, "在庫の誤り"),
             Harm::LostUpdate { .. } | Harm::BlindWrite { .. } => {
                 // 消されたのは、直前に在庫を書いた手である。
-                return Effect { erases: self.written, ..Effect::harm(STOCK, "更新の消失") };
+                return Effect { erases: self.written, ..HarmKind::LostUpdate.on(STOCK) };
             }
             Harm::AppliedTwice { .. } => (STOCK, "二重の反映"),
             Harm::Stock { .. } => (STOCK, "在庫の誤り"),
             Harm::Overwritten => (STOCK, "古い書き込み"),
-            Harm::HolderRejected(_) => (STOCK, "持ち主を拒否"),
+            Harm::HolderRejected(_) => (STOCK, HarmKind::HolderRejected.word()),
             Harm::ShippedTwice { .. } => (WAREHOUSE, "二重の出荷"),
             Harm::Shipment { .. } => (WAREHOUSE, "出荷の誤り"),
             Harm::Overlap { .. } => (MACHINE, "同時に検品"),
             Harm::TwoHolders { .. } => (LOCK, "早すぎる取得"),
-            Harm::TokenReused { .. } => (LOCK, "トークンが増えない"),
+            Harm::TokenReused { .. } => (LOCK, HarmKind::TokenReused.word()),
             Harm::Orphaned { .. } => (LOCK, "解放されない"),
             Harm::RefusedAfterExpiry { .. } => (LOCK, "期限に空かない"),
             Harm::Unfinished { .. } | Harm::Spinning { .. } | Harm::Failed(_) => (LOCK, "進まない"),
@@ -211,8 +212,7 @@ pub(crate) fn conclude(mut sketch: Sketch, story: &Story) -> Timeline {
     if sketch.view.tells_every_harm {
         outcome += &undone(story, harm.as_ref());
     }
-    let mut timeline =
-        Timeline { unit: sketch.unit.name.to_owned(), outcome, ..sketch.pen.finish() };
+    let mut timeline = Timeline { unit: sketch.unit, outcome, ..sketch.pen.finish() };
 
     // 手 0 には、印を置けない。
     if let Some(effect) = last_effect

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use chart::{Kind, Pen, State, Stop};
+use chart::{Kind, Pen, State, Stop, TimeUnit};
 use track::engine::{
     Client, Clock, Event, Exchange, Harm, Lease, Loss, Monitor, Restart, Setup, Story, What,
 };
@@ -11,27 +11,19 @@ use track::{Call, INITIAL_STOCK, Ms, Order, Reply, Role, Token, Verb};
 use crate::view::{Tokens, View};
 
 // レーンの名前。
-pub(crate) const BAND: &str = "二重取得";
+pub(crate) const BAND: &str = model_types::DOUBLE_ACQUISITION;
 pub(crate) const LOCK: &str = "ロック";
 pub(crate) const STOCK: &str = "在庫";
 pub(crate) const MACHINE: &str = "検品機";
 pub(crate) const WAREHOUSE: &str = "倉庫";
 
-/// 図の時刻の単位。
-pub(crate) struct Unit {
-    /// 時刻に添える呼び名
-    pub(crate) name: &'static str,
-    /// 1 単位の長さ
-    length: Ms,
-}
-
-const MILLISECOND: Unit = Unit { name: "ミリ秒", length: 1 };
-const SECOND: Unit = Unit { name: "秒", length: 1_000 };
+/// 1 秒の長さ。
+const SECOND: Ms = 1_000;
 
 /// 描きかけの図と、続きを描くために覚えておくこと。
 pub(crate) struct Sketch {
     pub(crate) pen: Pen,
-    pub(crate) unit: Unit,
+    pub(crate) unit: TimeUnit,
     pub(crate) view: View,
     pub(crate) setup: Setup,
     /// 描いた出来事までを見たモニター
@@ -121,11 +113,11 @@ impl Sketch {
         let actors = actors(events, view);
         let lanes = lanes(&actors, view);
         // リース期間の短い、本物の時計での実行は、秒では描けない。
-        let in_millis = view.in_millis || story.setup.ttl <= SECOND.length;
+        let in_millis = view.in_millis || story.setup.ttl <= SECOND;
         let pauses = story.events.iter().filter(|event| event.what == What::Paused);
         let mut sketch = Sketch {
             pen: Pen::new(&story.title, lanes),
-            unit: if in_millis { MILLISECOND } else { SECOND },
+            unit: if in_millis { TimeUnit::Milliseconds } else { TimeUnit::Seconds },
             view,
             setup: story.setup,
             monitor: Monitor::new(story.setup),
@@ -159,12 +151,12 @@ impl Sketch {
 
     /// 図の単位に切り捨てた時刻。
     pub(crate) fn time(&self, at: Ms) -> u64 {
-        at / self.unit.length
+        if self.unit == TimeUnit::Seconds { at / SECOND } else { at }
     }
 
     /// 「10 秒」のような、単位のついた時刻。
     pub(crate) fn when(&self, at: Ms) -> String {
-        format!("{} {}", self.time(at), self.unit.name)
+        format!("{} {}", self.time(at), self.unit)
     }
 
     /// レーンが多く、狭い画面では、トークンを「ロック」のレーンにしか書けないか。

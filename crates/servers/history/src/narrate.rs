@@ -1,8 +1,8 @@
 //! 記録を、図のデータにする。ロックと在庫のレーンには、外から見た様子だけを描く。
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
 use model_types::{
-    Client, Discrepancy, Ledger, Nodes, RESOURCE, SERVICE, rival_lanes, show_believers,
+    Client, Discrepancy, HarmKind, Ledger, Nodes, RESOURCE, SERVICE, rival_lanes, show_believers,
 };
 
 use crate::operation::{
@@ -49,7 +49,7 @@ impl Topology {
         }
 
         let outcome = narrator.loss.unwrap_or(outcome_line(outcome, narrator.has_overlapped));
-        Timeline { unit: "ミリ秒".to_owned(), outcome, ..narrator.pen.finish() }
+        Timeline { unit: TimeUnit::Milliseconds, outcome, ..narrator.pen.finish() }
     }
 
     /// `count` 個のノードか接続のレーン。
@@ -211,7 +211,7 @@ impl Narrator {
         // 相手も失効の前で、持っているつもりなら、相互排除が破れている。
         if self.workers.iter().all(|worker| worker.believes && worker.is_unexpired) {
             self.has_overlapped = true;
-            self.pen.effect(Effect::harm(&client.to_string(), "有効な持ち主が 2 人").containable());
+            self.pen.effect(HarmKind::TwoHolders.on(&client.to_string()).containable());
         }
         if let Some(token) = token {
             self.pen.fact("トークン", &token.to_string());

@@ -1,7 +1,7 @@
 //! 履歴の判定。書き込みの結果と、最後の在庫だけから決める。
 
 use chart::Status;
-use model_types::Client;
+use model_types::{Client, HarmKind};
 
 use crate::operation::{Event, Operation, STOCK, WriteResult, order_size};
 
@@ -41,7 +41,7 @@ impl Outcome {
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
-            Outcome::Lost => "更新の消失",
+            Outcome::Lost => HarmKind::LostUpdate.word(),
             Outcome::Stuck => "処理が止まる",
             Outcome::Refused => "A を拒否",
             Outcome::Waited => "順に実行",

@@ -3,7 +3,7 @@
 //! ロックを取得する代わりにパーティションを割り当てられ、同じ注文を 2 人が受け取るので、
 //! ほかの実験とは出来事が違う。
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
 use model_types::Client::{self, A, B};
 use model_types::{Deduction, Ledger, RESOURCE, rival_lanes, show_believers};
 use pinning::ChapterError;
@@ -116,7 +116,7 @@ impl Lab {
         } else {
             "2 人が同じ注文を受信したが、在庫から引いたのは一度だけである"
         };
-        Timeline { unit: "秒".into(), outcome: outcome.into(), ..pen.finish() }
+        Timeline { unit: TimeUnit::Seconds, outcome: outcome.into(), ..pen.finish() }
     }
 
     /// 在庫のレーンを書く。

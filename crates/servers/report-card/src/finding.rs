@@ -1,6 +1,6 @@
 //! ロックの保証と、その破れ方。
 
-use model_types::Client;
+use model_types::{Client, HarmKind};
 use serde::{Deserialize, Serialize};
 
 use self::Guarantee::*;
@@ -156,10 +156,16 @@ impl Problem {
             LateToken => {
                 (Tokens, "トークン逆転", "失効した @ のトークンが、今の持ち主のものより大きい")
             }
-            LostUpdate => (Resource, "更新の消失", "受理された書き込みが、別の書き込みで消えた"),
-            Refused => {
-                (Resource, "持ち主を拒否", "故障がないのに、持ち主の @ の読み書きが失敗した")
-            }
+            LostUpdate => (
+                Resource,
+                HarmKind::LostUpdate.word(),
+                "受理された書き込みが、別の書き込みで消えた",
+            ),
+            Refused => (
+                Resource,
+                HarmKind::HolderRejected.word(),
+                "故障がないのに、持ち主の @ の読み書きが失敗した",
+            ),
             StillSure => {
                 (Notice, "気づかない", "ロックがほかに渡ったあとも、@ は持っていると答えた")
             }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline, harmless};
+use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline, harmless};
 use model_types::{Client, Clients, rival_lanes, show_believers};
 
 use crate::finding::{Finding, Problem};
@@ -60,7 +60,7 @@ impl Finding {
         if self.problem == Problem::Early {
             outcome += &format!("。TTL は {} ミリ秒である", self.ttl_ms);
         }
-        Timeline { unit: "ミリ秒".into(), outcome, ..narrator.pen.finish() }
+        Timeline { unit: TimeUnit::Milliseconds, outcome, ..narrator.pen.finish() }
     }
 }
 

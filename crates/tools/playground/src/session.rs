@@ -1,6 +1,7 @@
 //! アドレスの指す局面を開き、読者に見せるものと、探索で分かることを文にする。
 
 use chart::{Timeline, grouped};
+use model_types::HarmKind;
 use serde::Serialize;
 use snapshot_format::Role;
 
@@ -361,13 +362,14 @@ fn dropped_notice(asked: &Address, named: &[(String, String)], count: usize) -> 
 
 /// `timeline` に印のある害。図から読むので、どのモデルのパズルでも同じように見つかる。
 fn discovery(timeline: &Timeline) -> Option<Discovery> {
-    let page = match first_harm(timeline)?.label.as_str() {
-        "更新の消失" => Some("read-modify-write"),
-        "トークンが増えない" => Some("restart"),
-        "コミットの消失" => Some("consensus_raft"),
-        // ほかの害は、読者が章の規則を書き換えたときにだけ起きる。
-        _ => None,
-    };
+    // ほかの害は、読者が章の規則を書き換えたときにだけ起きる。
+    let pages = [
+        (HarmKind::LostUpdate, "read-modify-write"),
+        (HarmKind::TokenReused, "restart"),
+        (HarmKind::LostCommit, "consensus_raft"),
+    ];
+    let harm = first_harm(timeline)?;
+    let page = pages.into_iter().find(|(kind, _)| kind.matches(harm)).map(|(_, page)| page);
     let sentence = format!("{}。このパズルの目標とは別の害である。", timeline.outcome);
     Some(Discovery { sentence, page })
 }

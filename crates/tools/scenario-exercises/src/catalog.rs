@@ -1,5 +1,6 @@
 //! 筋書きを書く演習の一覧。問題、誤ったプログラム、解答は、`crates/exercises` にある。
 
+use model_types::HarmKind;
 use track::engine::Harm;
 use track::{Program, Verb};
 use track_chart::View;
@@ -42,8 +43,8 @@ pub(crate) struct Goal {
 }
 
 const LOST_UPDATE: Goal = Goal {
-    name: "更新の消失",
-    label: "更新の消失",
+    name: HarmKind::LostUpdate.word(),
+    label: HarmKind::LostUpdate.word(),
     is_met_by: |harm| matches!(harm, Harm::LostUpdate { .. }),
     view: View::DETAILED,
 };

@@ -1,7 +1,7 @@
 //! SQLite の在庫の行。本に載せた文をそのまま送り、返ってきたとおりに時系列にする。
 
 use anyhow::Result;
-use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
 use model_types::{Deduction, Discrepancy, Ledger};
 use pinning::{Judged, Progress};
 use rusqlite::Connection;
@@ -249,7 +249,7 @@ impl Stock {
             }
             (None, None) => Progress::Done,
         };
-        let timeline = Timeline { unit: "秒".to_owned(), outcome, ..self.pen.finish() };
+        let timeline = Timeline { unit: TimeUnit::Seconds, outcome, ..self.pen.finish() };
         timeline.check()?;
         Ok((self.harm, Judged::new(timeline, &progress)))
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use model_check::{Narrate as _, Transition};
-use model_types::{Client, Drawing, Event, node_name};
+use model_types::{Client, Drawing, Event, HarmKind, node_name};
 use pinning::ChapterError;
 
 use super::cluster::{erased, has_rival, is_added};
@@ -352,7 +352,7 @@ fn notes(step: &Transition<Cluster>, committed: &[(usize, Entry)]) -> Vec<(&'sta
         }
     }
     if step.events.iter().any(|it| it.valid.is_many()) {
-        notes.push((HARM, "有効な持ち主が 2 人".to_owned()));
+        notes.push((HARM, HarmKind::TwoHolders.word().to_owned()));
     }
     notes
 }

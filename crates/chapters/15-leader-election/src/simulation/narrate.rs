@@ -1,6 +1,6 @@
 //! 実行を図にし、ワーカーが重ならなかったかと、処理が済んだかを判定する。
 
-use chart::{Effect, Stop, Timeline};
+use chart::{Effect, Stop, TimeUnit, Timeline};
 use model_types::Client::{self, A, B};
 use model_types::{Token, belief_bar, holder_bar, show_believers};
 use pinning::{Judged, Progress};
@@ -109,7 +109,7 @@ impl Simulation {
             (true, _) => format!("{overlap}。{}", self.stock.outcome()),
         };
         let progress = self.progress();
-        let timeline = Timeline { unit: "秒".to_owned(), outcome, ..self.pen.finish() };
+        let timeline = Timeline { unit: TimeUnit::Seconds, outcome, ..self.pen.finish() };
         let judged = Judged::new(timeline, &progress);
         Run { overlap: self.overlap, ending: self.stock.ending(), judged }
     }

@@ -1,8 +1,10 @@
 //! 定期実行ジョブの実行を、図と表のセルにする。
 
-use chart::{Effect, Kind, Lane, Pen, State as Look, Stop, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State as Look, Stop, TimeUnit, Timeline};
 use model_types::Client::{self, A, B};
-use model_types::{Clients, SERVICE, Time, belief_bar, holder_bar, rival_lanes, show_believers};
+use model_types::{
+    Clients, HarmKind, SERVICE, Time, belief_bar, holder_bar, rival_lanes, show_believers,
+};
 use pinning::{Judged, Progress, RunCell};
 
 use super::{Fault, Happened, Recording, Run, SHIPPED, STOCK, State, Step};
@@ -17,9 +19,11 @@ const MISSED: &str = "実行漏れ";
 pub fn cell(title: &str, recording: Recording, faults: &[Fault]) -> RunCell {
     let mut runs = faults.iter().map(|fault| Run::play(recording, *fault));
     match runs.find(|run| run.stock() != RIGHT) {
-        Some(run) => {
-            judge(title, &run).cell(if run.stock() < RIGHT { "二重実行" } else { MISSED })
-        }
+        Some(run) => judge(title, &run).cell(if run.stock() < RIGHT {
+            HarmKind::RanTwice.word()
+        } else {
+            MISSED
+        }),
         // 故障を置く時点のない手順にも、故障のない日のジョブは求める。
         None => progress(&Run::play(recording, Fault::Late)).cell("1 回だけ"),
     }
@@ -90,7 +94,7 @@ pub fn judge(title: &str, run: &Run) -> Judged {
         tell(&mut pen, happened, &after);
         show(&mut pen, now, &after, &scene);
     }
-    let timeline = Timeline { unit: "秒".to_owned(), outcome: outcome(run), ..pen.finish() };
+    let timeline = Timeline { unit: TimeUnit::Seconds, outcome: outcome(run), ..pen.finish() };
     Judged::new(timeline, &progress(run))
 }
 
@@ -98,7 +102,7 @@ pub fn judge(title: &str, run: &Run) -> Judged {
 fn effect(happened: Happened, stock: i64, last: i64) -> Option<Effect> {
     match happened {
         Happened::Did(_, Step::Take | Step::RecordAndTake) if stock < RIGHT => {
-            Some(Effect::harm(DATABASE, "二重実行"))
+            Some(HarmKind::RanTwice.on(DATABASE))
         }
         // 記録を拒否されてスキップしたのに、在庫が最後まで元のままなら、この回は誰も実行しない。
         Happened::Refused(_, Step::Record) if last == STOCK => Some(Effect::harm(DATABASE, MISSED)),

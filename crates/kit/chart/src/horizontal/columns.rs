@@ -32,7 +32,7 @@ struct Need {
 pub(super) fn columns(layout: &Layout, notes: &[Note], timeline: &Timeline) -> Vec<usize> {
     // 列 0 は、段の名前と時間の単位を書く余白の右に置く。
     let names = layout.lanes.iter().filter(|lane| lane.kind != Kind::Band);
-    let names = names.map(|lane| measure(&lane.name)).chain([measure(&timeline.unit)]);
+    let names = names.map(|lane| measure(&lane.name)).chain([measure(timeline.unit.word())]);
     let left = LEFT.max(names.max().unwrap_or_default() + BESIDE_NAME);
 
     // 残りの列は、左から順に、幅の条件をすべて満たす最も左の位置に置く。

@@ -121,7 +121,7 @@ impl<'a> Horizontal<'a> {
 
     /// 手の番号と時刻。
     fn header(&mut self) {
-        for (y, name) in [(NUMBERS, ORDER), (TIMES, &self.timeline.unit)] {
+        for (y, name) in [(NUMBERS, ORDER), (TIMES, self.timeline.unit.word())] {
             self.canvas.name(&text("tl-name tl-dim", self.xs[0] - GAP, y, name));
         }
         for column in 1..self.layout.end() {

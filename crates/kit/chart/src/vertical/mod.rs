@@ -100,7 +100,7 @@ struct Vertical<'a> {
 impl<'a> Vertical<'a> {
     fn new(timeline: &'a Timeline, layout: &'a Layout) -> Vertical<'a> {
         let cells = words::cells(layout);
-        let columns = Columns::fit(layout, &cells, &timeline.unit);
+        let columns = Columns::fit(layout, &cells, timeline.unit.word());
         let rows = rows::rows(layout, &cells, &columns, HEADER);
         Vertical { timeline, layout, columns, rows, canvas: Canvas::default() }
     }
@@ -184,7 +184,7 @@ impl<'a> Vertical<'a> {
         let mut names = text("tl-head-name tl-dim", 0, y, ORDER);
         // 単位は、番号の見出しの隣に収まらなければ次の行に書く。
         // 手 0 には番号も時刻もないので、そこは空いている。
-        let unit = &self.timeline.unit;
+        let unit = self.timeline.unit.word();
         let unit_drop = if measure(ORDER) + measure(unit) < self.time_x() { 0 } else { LINE + 2 };
         names += &text("tl-name tl-dim", self.time_x(), y + unit_drop, unit);
 

@@ -1,7 +1,7 @@
 //! テストに使う時系列。素のデータで書く。言葉は何でもよく、描く側はその意味を知らない。
 
 use chart::Verdict::{Lost, No, Yes};
-use chart::{Arrow, Effect, Kind, Lane, Mark, State, Step, Stop, Timeline, Verdict};
+use chart::{Arrow, Effect, Kind, Lane, Mark, State, Step, Stop, TimeUnit, Timeline, Verdict};
 
 /// 書きかけの時系列。印や様子は、最後に足した手につく。`step` を呼ぶ前なら、手 0 につく。
 pub(crate) struct Builder(Timeline);
@@ -9,7 +9,7 @@ pub(crate) struct Builder(Timeline);
 impl Builder {
     /// 手 0 だけの時系列から始める。
     pub(crate) fn new(title: &str, lanes: Vec<Lane>) -> Builder {
-        Builder(Timeline::new(title, "時刻", lanes))
+        Builder(Timeline::new(title, TimeUnit::Logical, lanes))
     }
 
     /// 次の手に移る。
@@ -610,7 +610,7 @@ pub(crate) fn measured() -> Timeline {
         .cleared("B")
         .cleared("二重取得")
         .done();
-    Timeline { unit: "ミリ秒".to_owned(), ..timeline }
+    Timeline { unit: TimeUnit::Milliseconds, ..timeline }
 }
 
 /// 小さな形を 1 つずつ見せるものと、そのスナップショットの名前。

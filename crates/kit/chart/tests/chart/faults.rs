@@ -1,6 +1,6 @@
 //! 故障の印。
 
-use chart::{Kind, Lane, Pen, State, Stop};
+use chart::{Kind, Lane, Pen, State, Stop, TimeUnit};
 
 use crate::element::extent;
 use crate::parsed::{Form, no_faults};
@@ -24,7 +24,7 @@ fn a_pause_and_a_delay_tell_their_length_once_they_end() {
     pen.say("届く。");
     pen.end(2_560);
     let mut timeline = pen.finish();
-    timeline.unit = "ミリ秒".to_owned();
+    timeline.unit = TimeUnit::Milliseconds;
     let labels = Vec::from_iter(chart::Layout::of(&timeline).faults.into_iter().map(|it| it.label));
     assert_eq!(labels, ["2.5 秒の遅延", "700 ミリ秒の停止", "停止"]);
 }

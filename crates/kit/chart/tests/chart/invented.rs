@@ -1,6 +1,6 @@
 //! その場でこしらえた系。描く側に何も足さずに、どの形でも描けること。
 
-use chart::{Kind, Lane, State, Step, Stop, Timeline, Verdict};
+use chart::{Kind, Lane, State, Step, Stop, TimeUnit, Timeline, Verdict};
 
 use crate::examples::{Builder, still};
 
@@ -53,7 +53,7 @@ pub(crate) fn kitchen() -> Timeline {
 #[test]
 fn a_crossing_needs_neither_actors_nor_arrows() {
     let lights = ["北", "東"].map(|name| Lane::new(name, Kind::Node).tone(4)).to_vec();
-    let mut timeline = Timeline::new("信号", "秒", lights);
+    let mut timeline = Timeline::new("信号", TimeUnit::Seconds, lights);
     for (time, (go, stop)) in [(0, ("北", "東")), (30, ("東", "北"))] {
         let mut step = Step::at(time, "替わった。");
         step.change(go, State::solid("青"));

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use chart::{Arrow, Bar, Kind, Lane, Mark, State, Step, Stop, Timeline, VERSION, Verdict};
+use chart::{
+    Arrow, Bar, Kind, Lane, Mark, State, Step, Stop, TimeUnit, Timeline, VERSION, Verdict,
+};
 
 use crate::ordinary::everything;
 
@@ -63,7 +65,7 @@ fn full() -> Timeline {
 
     let steps = vec![Step::at(0, ""), first, second];
     let title = text("題");
-    let unit = text("秒");
+    let unit = TimeUnit::Seconds;
     let outcome = text("消えた。");
     Timeline { version: VERSION, title, unit, outcome, lanes, steps }
 }
@@ -82,7 +84,8 @@ fn everything_that_is_written_is_read_back_as_it_was() {
 
 #[test]
 fn a_lane_and_a_step_are_written_in_a_line_each_without_what_is_empty() {
-    let mut timeline = Timeline::new("題", "秒", vec![Lane::new("A", Kind::Actor).tone(1)]);
+    let mut timeline =
+        Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("A", Kind::Actor).tone(1)]);
     let mut step = Step::at(2, "押した。");
     step.mark("A", "押す");
     step.change("A", State::solid("").by("A"));
@@ -140,4 +143,12 @@ fn what_cannot_be_drawn_is_refused_with_its_place() {
 #[test]
 fn json_of_another_shape_is_refused() {
     assert!(matches!(Timeline::from_json("{}"), Err(chart::ReadError::Json(_))));
+}
+
+#[test]
+fn an_unknown_unit_is_named() {
+    let timeline = Timeline::new("題", TimeUnit::Milliseconds, vec![Lane::new("A", Kind::Actor)]);
+    let json = timeline.to_json().unwrap().replace("ミリ秒", "ms");
+    let error = Timeline::from_json(&json).unwrap_err();
+    assert!(format!("{error} {error:?}").contains("ms"), "{error}");
 }

@@ -54,7 +54,7 @@ fn the_description_tells_every_step_with_its_time() {
         let Parsed { name, timeline, .. } = parsed;
         // 手 0 は始まる前なので、文がない。単位のない図では、時刻を添えない。
         let steps = timeline.steps.iter().skip(1);
-        let sentences = steps.map(|step| match timeline.unit.as_str() {
+        let sentences = steps.map(|step| match timeline.unit.word() {
             "" => step.words.clone(),
             _ => format!("{}: {}", timeline.when(step.time), step.words),
         });
@@ -400,7 +400,8 @@ fn every_lane_but_a_band_is_named_and_so_are_the_rulers() {
             Form::Vertical => lane.brief(),
         });
         // 手の番号と時刻の見出しが、レーンの名前より先に並ぶ。単位がなければ、時刻の見出しはない。
-        let rulers = ["手", &parsed.timeline.unit].into_iter().filter(|name| !name.is_empty());
+        let rulers =
+            ["手", parsed.timeline.unit.word()].into_iter().filter(|name| !name.is_empty());
         let wanted: Vec<&str> = rulers.chain(lanes).collect();
         let group = parsed.root().children().find(|node| is(node, "tl-names")).unwrap();
         let names = group.children().filter(|node| node.has_tag_name("text"));
@@ -425,7 +426,7 @@ fn every_step_has_its_number_and_the_time_where_time_advances() {
             let written: Vec<&str> = written.iter().filter_map(|node| node.text()).collect();
             let time = times[step].to_string();
             let advances = step == 1 || times[step] != times[step - 1];
-            let is_timed = !parsed.timeline.unit.is_empty();
+            let is_timed = !parsed.timeline.unit.word().is_empty();
             let wanted = if advances && is_timed { vec![time.as_str()] } else { vec![] };
             assert_eq!(written, wanted, "{}: 手 {step}", parsed.name);
 

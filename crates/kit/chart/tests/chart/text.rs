@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use chart::{Arrow, Kind, Lane, State, Step, Stop, Timeline, Verdict};
+use chart::{Arrow, Kind, Lane, State, Step, Stop, TimeUnit, Timeline, Verdict};
 use unicode_width::UnicodeWidthChar;
 
 use crate::examples::{Builder, hand_over, nothing, takeover};
@@ -47,7 +47,7 @@ fn no_line_ends_in_a_space() {
 
 #[test]
 fn a_run_in_which_no_time_passes_shows_none() {
-    let mut still = Timeline::new("題", "秒", vec![Lane::new("A", Kind::Actor)]);
+    let mut still = Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("A", Kind::Actor)]);
     still.steps.push(Step::at(0, "読んだ。"));
     let text = still.without_idle_time().text();
     assert_eq!(text, "手  A  出来事\n0\n1      読んだ。\n");
@@ -148,14 +148,14 @@ fn a_timeline_without_steps_shows_only_the_start() {
 
 #[test]
 fn an_endless_run_is_cut_and_says_so() {
-    let mut timeline = Timeline::new("題", "秒", vec![Lane::new("棚", Kind::Store)]);
+    let mut timeline = Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("棚", Kind::Store)]);
     timeline.steps.extend((1..=100).map(|time| Step::at(time, "")));
     assert!(timeline.text().ends_with("\n40  40\n(40 手目よりあとの、害のない 60 手を省いた)\n"));
 }
 
 #[test]
 fn one_long_cell_does_not_widen_every_row() {
-    let mut timeline = Timeline::new("題", "秒", vec![Lane::new("棚", Kind::Store)]);
+    let mut timeline = Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("棚", Kind::Store)]);
     // ほかの行をそろえるのは、200 桁の中身までである。
     for (length, widens) in [(200, true), (201, false)] {
         timeline.steps[0].change("棚", State::idle(&"x".repeat(length)));

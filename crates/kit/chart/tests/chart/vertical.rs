@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use chart::{Kind, Lane, Shape, State, Timeline, Verdict};
+use chart::{Kind, Lane, Shape, State, TimeUnit, Timeline, Verdict};
 use roxmltree::Node;
 
 use crate::element::{extent, is, path, step_of, words};
@@ -288,12 +288,12 @@ fn the_margin_is_as_wide_as_the_times_need() {
 }
 
 #[test]
-fn a_unit_of_any_length_is_written_inside_the_margin() {
-    for unit in ["時刻", "ms", "秒", "ミリ秒", "とても長い呼び名"] {
-        let timeline = Timeline { unit: unit.to_owned(), ..takeover() };
+fn every_unit_is_written_inside_the_margin() {
+    for unit in [TimeUnit::Logical, TimeUnit::Seconds, TimeUnit::Milliseconds] {
+        let timeline = Timeline { unit, ..takeover() };
         with(&timeline, Form::Vertical, |parsed| {
             let texts = parsed.texts();
-            let area = parsed.area_of(unit);
+            let area = parsed.area_of(unit.word());
             assert!(area.left >= 0, "{unit}");
             // 単位に重なる言葉は、単位そのものだけである。
             assert_eq!(texts.iter().filter(|words| words.area.meets(area)).count(), 1, "{unit}");

@@ -1,13 +1,12 @@
 //! 記録した出来事を、図の手にする。
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, Timeline};
+use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
 use model_types::Client::{A, B};
-use model_types::Ledger;
+use model_types::{DOUBLE_ACQUISITION, HarmKind, Ledger};
 
 use super::{Action, Event, Observation, Operation, PODS, Scenario};
 
 // Pod 以外のレーンの名前。
-const DOUBLE: &str = "二重取得";
 const LEASE: &str = "Lease";
 const STOCK: &str = "在庫";
 
@@ -21,7 +20,7 @@ impl Scenario {
     #[must_use]
     pub fn timeline(&self, operations: &[Operation]) -> Timeline {
         let lanes = vec![
-            Lane::new(DOUBLE, Kind::Band).short("二重"),
+            Lane::new(DOUBLE_ACQUISITION, Kind::Band).short("二重"),
             Lane::new(PODS[0], Kind::Actor).tone(1),
             Lane::new(PODS[1], Kind::Actor).tone(2),
             Lane::new(LEASE, Kind::Service),
@@ -52,7 +51,7 @@ impl Scenario {
 
         // 害も拒否もなかった実行には、結末の言葉がない。
         let outcome = state.verdict.unwrap_or_default();
-        Timeline { unit: "秒".to_owned(), outcome, ..pen.finish() }
+        Timeline { unit: TimeUnit::Seconds, outcome, ..pen.finish() }
     }
 }
 
@@ -113,7 +112,10 @@ fn show(pen: &mut Pen, observed: &Observation, state: &RunState) {
     }
 
     // 2 つの Pod がどちらもリーダーのつもりなら、二重取得である。
-    pen.look(DOUBLE, if state.leads == [true; 2] { State::solid("") } else { State::default() });
+    pen.look(
+        DOUBLE_ACQUISITION,
+        if state.leads == [true; 2] { State::solid("") } else { State::default() },
+    );
     pen.look(LEASE, holder.map_or(State::idle("(なし)"), |it| State::solid(it).by(it)));
     // トークンの 0 は、まだ誰も登録していないことを表す。
     let (stock, epoch) = observed.row;
@@ -167,7 +169,7 @@ impl RunState {
             (Action::Epoch(_), true) => self.verdict = Some(format!("{who} が書かずに終了")),
             // 在庫の行による拒否は、相手が最新のリーダーなら害で、古いリーダーなら保護である。
             (_, true) if pod == self.newest => {
-                pen.effect(Effect::harm(STOCK, "持ち主を拒否"));
+                pen.effect(HarmKind::HolderRejected.on(STOCK));
                 self.verdict = Some(format!("新しい {who} を拒否"));
             }
             (_, true) => {

@@ -106,7 +106,8 @@ impl Picture<'_> {
         let Frame { end, interval, per_second, .. } = self.frame;
         let foot = self.foot();
         // 単位と目盛りの数は、時間軸の下の、同じベースラインに並べる。
-        let mut drawn = text("tl-name tl-dim", LEFT - 14, foot + 16, "秒");
+        let mut drawn =
+            text("tl-name tl-dim", LEFT - 14, foot + 16, chart::TimeUnit::Seconds.word());
         for second in (0..=*end).step_by(*interval as usize) {
             let x = self.frame.x_at(second * per_second);
             drawn += &path("tl-rule", &format!("M{x} {TOP}V{foot}"));

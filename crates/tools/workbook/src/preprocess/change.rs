@@ -54,7 +54,7 @@ pub(super) fn render(
         let hidden = if panels.is_empty() { "" } else { " hidden" };
         panels += &format!(r#"<div data-tab="{language}"{hidden}>{listing}</div>"#);
     }
-    Ok(format!(r#"<div data-tabs="言語">{panels}</div>"#))
+    Ok(format!(r#"<div data-tabs="language">{panels}</div>"#))
 }
 
 /// 言語ごとの、ステップ `step` の前とあとの `file`。

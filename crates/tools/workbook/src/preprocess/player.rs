@@ -232,7 +232,7 @@ pub(super) fn demo(
 /// デモの切り替えと、1 手ずつ見るまでは隠しておく説明の欄。`subject` は、エスケープしてある。
 fn controls(id: &str, subject: &str, [off, on]: &[Side<'_>; 2]) -> String {
     let radios = radios(id, [off.name, on.name]);
-    let action = fill(ACTION, &[("UNIT", &on.timeline.unit)]);
+    let action = fill(ACTION, &[("UNIT", on.timeline.unit.word())]);
     // スクリプトは、`data-side` の値を添字にして、その側のコマを引く。
     let first = fill(SAID, &[("SIDE", "0"), ("NAME", off.name)]);
     let second = fill(SAID, &[("SIDE", "1"), ("NAME", on.name)]);
