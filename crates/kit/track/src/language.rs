@@ -78,7 +78,8 @@ pub const RUST: Language = Language {
     ],
 };
 
-const GO: Language = Language {
+/// Go は、判定の前にビルドする。
+pub const GO: Language = Language {
     name: "Go",
     marker: "go.mod",
     extension: "go",

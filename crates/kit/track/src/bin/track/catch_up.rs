@@ -9,7 +9,7 @@ use track::terminal::{Notice, has_color, remedy, say};
 
 use crate::project::{Outcome, Project, SOLUTIONS};
 use crate::sources::FILES;
-use crate::{record, script, steps};
+use crate::{next_action, record, script};
 
 /// 替えるファイルの組。[`FILES`] のすべての部分集合で、少ない順に試す。
 const CHOICES: [&[&str]; 8] = [
@@ -34,7 +34,7 @@ pub(crate) fn run(project: &Project, step: usize) -> Outcome<bool> {
         replace_script(project, step)?;
     }
     record::set_task(None)?;
-    say(&steps::after(step));
+    say(&next_action::after_step(step));
     Ok(true)
 }
 

@@ -13,7 +13,7 @@ use track::terminal::say;
 
 use crate::project::{Failure, Outcome, Project, read_text, show};
 use crate::sources::Sources;
-use crate::{catch_up, record, steps};
+use crate::{catch_up, next_action, record};
 
 /// 課題 1 のひな型。ステップ 9 までの解答を含むので、課題を始めるまでは見えないところに置く。
 const COLLEAGUE: &str = ".judge/exam1";
@@ -35,22 +35,8 @@ pub(crate) fn run(project: &Project, number: &str) -> Outcome<bool> {
     }
     record::set_task(None)?;
     record::complete(&name)?;
-    say(&format!("✓ 修了課題 {number} は合格。{}", next()));
+    say(&format!("✓ 修了課題 {number} は合格。{}", next_action::after_finish()));
     Ok(true)
-}
-
-/// まだ通っていない最初の課題の番号。
-pub(crate) fn pending() -> Option<&'static str> {
-    ["1", "2", "3"].into_iter().find(|number| !record::has_passed(&format!("exam{number}")))
-}
-
-/// 次にすることを述べる文。
-pub(crate) fn next() -> String {
-    match pending() {
-        Some(number) => format!("次は、修了課題 {number}(cargo exam {number})である。"),
-        None if record::has_passed("10") || record::has_passed("11") => steps::after(10),
-        None => "修了課題はすべて済んだ。次は、第 11 章である。".to_owned(),
-    }
 }
 
 /// 同僚のワーカーを書き換えたか。

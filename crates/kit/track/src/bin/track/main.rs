@@ -6,6 +6,7 @@ mod catch_up;
 mod digest;
 mod exam;
 mod hints;
+mod next_action;
 mod project;
 mod record;
 mod rerun;
@@ -98,7 +99,7 @@ fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
         ["hint"] => hint(project, &record::task(), 1),
         ["hint", name] => hint(project, &half_width(name), 1),
         ["hint", name, nth @ ("1" | "2" | "3")] => hint(project, &half_width(name), nth.parse()?),
-        ["exam"] => exam::run(project, exam::pending().unwrap_or("1")),
+        ["exam"] => exam::run(project, next_action::pending_exam().unwrap_or("1")),
         ["exam", number] => exam::run(project, &half_width(number)),
         ["catch-up", number] => catch_up::run(project, step_number(number)?),
         // 故障の数を省くと、上限の 3 個まで入れる。
@@ -167,7 +168,7 @@ fn accident(project: &Project, number: usize) -> Outcome<bool> {
         }
     };
     if code != 0 {
-        say(&steps::after_accident(number, code == Verdict::FAILED));
+        say(&next_action::after_accident(number, code == Verdict::FAILED));
     }
     Ok(code == 0)
 }
@@ -199,7 +200,7 @@ fn explore(project: &Project, bound: &str) -> Outcome<bool> {
     project.build()?;
     let is_sound = project.search(&["explore", bound])?;
     if is_sound && record::has_passed(FINISH) {
-        say(&exam::next());
+        say(&next_action::after_finish());
     } else if is_sound {
         say("次は cargo finish で、本物のプロセスを故障させる。");
     }
@@ -229,10 +230,10 @@ fn finish(project: &Project, backend: Backend, words: &[&str]) -> Outcome<bool> 
         ));
     } else if backend == Backend::Own {
         record::complete(FINISH)?;
-        say(&exam::next());
+        say(&next_action::after_finish());
     } else {
         record::complete(FINISH_ON_POSTGRES)?;
-        say(&steps::after(STEPS.len()));
+        say(&next_action::after_step(STEPS.len()));
     }
     Ok(verdict.is_sound())
 }

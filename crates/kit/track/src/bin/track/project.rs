@@ -6,7 +6,7 @@ use std::process::Command;
 use std::{env, fs, io};
 
 use track::judge::STEPS;
-use track::language::{Language, RUST};
+use track::language::{GO, Language, RUST};
 use track::relay::{self, CHILD, Ending, Listener, News};
 use track::terminal::{Notice, has_color, print, say};
 
@@ -142,8 +142,7 @@ impl Project {
             cargo.env("MY_LOCK_SOURCES", digest::of(&digest::sources()).to_string());
             return cargo;
         }
-        if self.sources.language.interpreter.is_empty() {
-            // コンパイルする言語のうち、リンクしないのは Go だけである。
+        if *self.sources.language == GO {
             let mut go = Command::new("go");
             go.args([
                 "build",

@@ -5,8 +5,7 @@ use track::relay::News;
 use track::terminal::say;
 
 use crate::project::{Failure, Outcome, Project, read_text, show};
-use crate::record::{FINISH, FINISH_ON_POSTGRES};
-use crate::{catch_up, exam, record, script, slips};
+use crate::{catch_up, next_action, record, script, slips};
 
 /// 番号を省いたときに判定するステップ。確かめ直しを途中で止められていれば、その続きをする。
 pub(crate) fn pending(project: &Project) -> usize {
@@ -25,7 +24,7 @@ pub(crate) fn judge(project: &Project, number: usize) -> Outcome<bool> {
     // 続けて次のステップを判定すると、その不合格が、次の章の答えを明かしてしまう。
     if is_passed {
         record::set_task(None)?;
-        say(&format!("✓ 合格。{}", after(number)));
+        say(&format!("✓ 合格。{}", next_action::after_step(number)));
     }
     Ok(is_passed)
 }
@@ -104,39 +103,4 @@ fn point_to(project: &Project, number: usize) {
     say(&format!(
         "✗ 不合格。仕様は第 {chapter} 章の「作る」に、ヒントは cargo hint {number} にある。"
     ));
-}
-
-/// ステップ `number` の次にすることを述べる文。もう通ったものは飛ばす。
-pub(crate) fn after(number: usize) -> String {
-    let last = if number <= LAST { LAST } else { STEPS.len() };
-    if let Some(next) = (number + 1..=last).find(|it| !record::has_passed(&it.to_string())) {
-        return format!("次は、第 {} 章のステップ {next} である。", STEPS[next - 1].chapter);
-    }
-    let sentence = match number {
-        ..=LAST if record::has_passed(FINISH) => return exam::next(),
-        ..=LAST => "プログラムは完成である。次は第 10 章で、ゴールの cargo finish に進む。",
-        _ if record::has_passed(FINISH_ON_POSTGRES) => {
-            "次は本の「おわりに」で、自分のシステムに持ち帰る。"
-        }
-        _ => "仕上げは、cargo finish --postgres である。",
-    };
-    sentence.to_owned()
-}
-
-/// ステップ `number` の事故が ✗ で終わったときに、それが予定どおりかと、次にすることを述べる文。
-/// `has_failed` は、事故の害でなく、プログラムが動かなかったことを表す。
-pub(crate) fn after_accident(number: usize, has_failed: bool) -> String {
-    let mending = if STEPS[number - 1].mends_accident { number } else { number + 1 };
-    if record::has_passed(&mending.to_string()) {
-        return format!("前は直っていた事故である。cargo judge {mending} で原因を調べる。");
-    }
-    let needed = (mending - 1).min(LAST);
-    if record::furthest() < needed {
-        return format!("事故を見るには、先に cargo judge でステップ {needed} までを通す。");
-    }
-    if has_failed {
-        return format!("事故の前に、プログラムが止まった。cargo judge {number} で原因を調べる。");
-    }
-    let chapter = STEPS[mending - 1].chapter;
-    format!("この結末は予定どおりである。第 {chapter} 章のステップ {mending} で直す。")
 }

@@ -1,0 +1,54 @@
+//! コマンドの最後に示す、次にすること。読者がもう通ったものへは案内しない。
+
+use track::judge::{LAST, STEPS};
+
+use crate::record::{self, FINISH, FINISH_ON_POSTGRES};
+
+/// ステップ `number` の次にすることを述べる文。もう通ったものは飛ばす。
+pub(crate) fn after_step(number: usize) -> String {
+    let last = if number <= LAST { LAST } else { STEPS.len() };
+    if let Some(next) = (number + 1..=last).find(|it| !record::has_passed(&it.to_string())) {
+        return format!("次は、第 {} 章のステップ {next} である。", STEPS[next - 1].chapter);
+    }
+    let sentence = match number {
+        ..=LAST if record::has_passed(FINISH) => return after_finish(),
+        ..=LAST => "プログラムは完成である。次は第 10 章で、ゴールの cargo finish に進む。",
+        _ if record::has_passed(FINISH_ON_POSTGRES) => {
+            "次は本の「おわりに」で、自分のシステムに持ち帰る。"
+        }
+        _ => "仕上げは、cargo finish --postgres である。",
+    };
+    sentence.to_owned()
+}
+
+/// ステップ `number` の事故が ✗ で終わったときに、それが予定どおりかと、次にすることを述べる文。
+/// `has_failed` は、事故の害でなく、プログラムが動かなかったことを表す。
+pub(crate) fn after_accident(number: usize, has_failed: bool) -> String {
+    let mending = if STEPS[number - 1].mends_accident { number } else { number + 1 };
+    if record::has_passed(&mending.to_string()) {
+        return format!("前は直っていた事故である。cargo judge {mending} で原因を調べる。");
+    }
+    let needed = (mending - 1).min(LAST);
+    if record::furthest() < needed {
+        return format!("事故を見るには、先に cargo judge でステップ {needed} までを通す。");
+    }
+    if has_failed {
+        return format!("事故の前に、プログラムが止まった。cargo judge {number} で原因を調べる。");
+    }
+    let chapter = STEPS[mending - 1].chapter;
+    format!("この結末は予定どおりである。第 {chapter} 章のステップ {mending} で直す。")
+}
+
+/// まだ通っていない最初の修了課題の番号。
+pub(crate) fn pending_exam() -> Option<&'static str> {
+    ["1", "2", "3"].into_iter().find(|number| !record::has_passed(&format!("exam{number}")))
+}
+
+/// `cargo finish` や修了課題の次にすることを述べる文。
+pub(crate) fn after_finish() -> String {
+    match pending_exam() {
+        Some(number) => format!("次は、修了課題 {number}(cargo exam {number})である。"),
+        None if record::has_passed("10") || record::has_passed("11") => after_step(10),
+        None => "修了課題はすべて済んだ。次は、第 11 章である。".to_owned(),
+    }
+}
