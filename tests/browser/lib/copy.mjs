@@ -17,7 +17,7 @@ export const workbook = join(target, "debug/workbook");
 export function copyTree() {
   const copy = mkdtempSync(join(tmpdir(), "workbook-"));
   process.on("exit", () => rmSync(copy, { recursive: true, force: true }));
-  for (const part of ["book.toml", "book", "theme", "crates", "tests/tests"]) {
+  for (const part of ["book.toml", "book", "theme", "crates", "tests/snapshots"]) {
     cpSync(join(root, part), join(copy, part), { recursive: true });
   }
   return copy;

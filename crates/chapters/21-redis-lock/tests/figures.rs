@@ -13,7 +13,7 @@ const RECORDED: &str = "crates/chapters/21-redis-lock/recorded";
 fn the_starter_loses_an_update() -> Result<()> {
     let renewal = "INSTA_UPDATE=always cargo test -p tests --test track -- --ignored runs_on_redis";
     pinning::shows_a_record(renewal);
-    let snapshot = include_str!("../../../../tests/tests/snapshots/track__accident_10.snap");
+    let snapshot = include_str!("../../../../tests/snapshots/track__accident_10.snap");
     pinning::announce(snapshot.rsplit("---").next().unwrap_or(snapshot));
     Ok(pinning::check_sources(&format!("{RECORDED}/accident.sources"), renewal)?)
 }

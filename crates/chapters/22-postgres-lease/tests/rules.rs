@@ -12,7 +12,7 @@ const RENEW: &str =
 #[test]
 fn the_recorded_sql_loses_an_update_until_it_is_mended() -> Result<()> {
     pinning::shows_a_record(RENEW);
-    let snapshot = include_str!("../../../../tests/tests/snapshots/track__accident_11.snap");
+    let snapshot = include_str!("../../../../tests/snapshots/track__accident_11.snap");
     pinning::announce(snapshot.rsplit("---").next().unwrap_or(snapshot));
     let list = "crates/chapters/22-postgres-lease/recorded/transcripts.sources";
     Ok(pinning::check_sources(list, RENEW)?)

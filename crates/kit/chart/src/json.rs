@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use crate::escape::{disturbs, harmless};
 use crate::model::{Kind, Lane, Step, Timeline, VERSION};
-use crate::plain::{disturbs, harmless};
 
 /// 時系列として読めなかった理由。
 #[derive(Debug, thiserror::Error)]

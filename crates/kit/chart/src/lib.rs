@@ -29,6 +29,7 @@
 
 mod callout;
 mod drawing;
+mod escape;
 mod frames;
 mod horizontal;
 mod json;
@@ -36,7 +37,6 @@ mod layout;
 mod model;
 mod pen;
 mod phrases;
-mod plain;
 mod plot;
 mod svg;
 mod table;
@@ -45,6 +45,7 @@ mod unit;
 mod vertical;
 
 pub use drawing::Drawing;
+pub use escape::harmless;
 pub use frames::Frame;
 pub use json::ReadError;
 pub use layout::{Badge, Flight, Layout, Point, Shape, Span};
@@ -53,7 +54,6 @@ pub use model::{
 };
 pub use pen::Pen;
 pub use phrases::{PHRASE_BREAK, UNITS, mark_phrases, phrases};
-pub use plain::harmless;
 pub use plot::{Axis, Plot};
 pub use table::{Cell, Status, Table, grouped};
 pub use text::wrap;

@@ -3,7 +3,7 @@
 use track::engine::{Client, Defence, Delivery, Event, Exchange, Finding, Lease, Monitor};
 use track::{Call, Ms, Name, Reply, Request, Role, Token, Verb};
 
-use crate::sketch::{Held, LOCK, STOCK, Sketch, Unheard, WAREHOUSE};
+use crate::draft::{Held, LOCK, STOCK, Sketch, Unheard, WAREHOUSE};
 use crate::view::Tokens;
 
 /// ロックサーバーとのやりとりを述べる言葉。

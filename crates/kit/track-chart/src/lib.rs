@@ -4,18 +4,18 @@
 //! 持ち主、在庫、害は、判定と同じモニターから読む。
 //! `track` は読者のプロジェクトにコピーされ、依存を持てないので、描く側はこのクレートに分けてある。
 
+mod draft;
 mod exchanges;
 mod live;
 mod marks;
 mod mistakes;
-mod sketch;
 mod view;
 
 pub use chart::Timeline;
 pub use live::draw_live;
 pub use view::{Tokens, View};
 
-use sketch::Sketch;
+use draft::Sketch;
 use track::Verb;
 use track::engine::{Event, Finding, Harm, Story};
 use track::judge::Step;

@@ -4,9 +4,9 @@ use chart::{Arrow, Timeline, Verdict};
 use track::Ms;
 use track::engine::Story;
 
+use crate::draft::{Held, Sketch};
 use crate::exchanges::destination;
 use crate::marks::conclude;
-use crate::sketch::{Held, Sketch};
 use crate::view::View;
 
 /// 読者の 1 手を、図の 1 手にする。`turns` は、それぞれの手を終えたときの、出来事の数と時刻である。

@@ -7,8 +7,8 @@ use model_types::HarmKind;
 use track::Verb;
 use track::engine::{Client, Defence, Event, Finding, Harm, Properties, Property, Story, What};
 
+use crate::draft::{BAND, LOCK, MACHINE, STOCK, Sketch, WAREHOUSE, goal};
 use crate::exchanges::token_of;
-use crate::sketch::{BAND, LOCK, MACHINE, STOCK, Sketch, WAREHOUSE, goal};
 use crate::view::Tokens;
 
 impl Sketch {

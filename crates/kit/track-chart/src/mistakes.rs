@@ -4,7 +4,7 @@
 use track::engine::Event;
 use track::{Call, Ms, Reply, Request};
 
-use crate::sketch::Sketch;
+use crate::draft::Sketch;
 
 impl Sketch {
     /// `event` の呼び出しに誤りが現れていれば、その手に印を足す。

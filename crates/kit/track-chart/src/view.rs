@@ -6,8 +6,8 @@ use track::engine::{
 use track::judge::Step;
 use track::{Role, Verb};
 
+use crate::draft::LOCK;
 use crate::exchanges::destination;
-use crate::sketch::LOCK;
 
 /// 図の見せ方。ロックの取得、延長、解放と、故障は、どの図にも描く。
 #[derive(Clone, Copy, Debug)]

@@ -1,15 +1,14 @@
 //! 読者が育てるプログラムの土台。ロックの規則は、ここには 1 つもない。
 //!
 //! 読者が書くのは、ロックサーバー、在庫のストア、ワーカーの 3 つである。
-//! 書くときに使う型は、次の 3 つのファイルにある。
+//! このクレートは、次の層に分かれる。
 //!
-//! - `protocol.rs`: 3 つの間でやりとりする [`Request`] と [`Reply`]
-//! - `io.rs`: ワーカーにできることのすべて([`Io`])
-//! - `disk.rs`: サーバーが再起動をまたいで残す記録([`Disk`])
-//!
-//! 残りは、書いたものを動かす側である。
-//! [`engine`] は故障を起こしながら実行し、[`judge`] はそれを使ってステップを判定する。
-//! [`process`] は同じ実行を本物のプロセスで行い、[`shell`] は手で起動できるようにする。
+//! - `api`: 書くときに使う型。[`Request`] と [`Reply`]、ワーカーの [`Io`]、サーバーの [`Disk`]
+//! - [`engine`]: 書いたものを、故障を起こしながら仮想の時計で実行する
+//! - [`process`]: 同じ実行を、本物のプロセスで行う
+//! - [`judge`]: それらを使って、ステップを判定する
+//! - [`runtime`]: 読者の実行ファイルの `main`。手での起動と、判定の子プロセスを受け持つ
+//! - `bin/track`: `cargo judge` などのコマンド
 //!
 //! ```
 //! use track::{Reply, Request};
@@ -18,22 +17,18 @@
 //! assert_eq!(Reply::Stale { max: 2 }.to_string(), "STALE 2");
 //! ```
 
-mod disk;
+mod api;
 pub mod engine;
 pub mod folders;
-mod io;
 pub mod judge;
 pub mod language;
 pub mod process;
-mod program;
-mod protocol;
-pub mod relay;
-pub mod replay;
-pub mod shell;
+pub mod runtime;
 pub mod terminal;
-pub mod trace;
 
-pub use disk::Disk;
-pub use io::{Call, Io, Order, Verb};
-pub use program::{Handler, Program, Task};
-pub use protocol::{INITIAL_STOCK, Malformed, Ms, Name, Reply, Request, Role, Token};
+pub use api::disk::Disk;
+pub use api::io::{Call, Io, Order, Verb};
+pub use api::program::{Handler, Program, Task};
+pub use api::protocol::{INITIAL_STOCK, Malformed, Ms, Name, Reply, Request, Role, Token};
+// 読者の `main.rs` は、`track::shell::main` を呼ぶ。
+pub use runtime::shell;

@@ -7,8 +7,8 @@
 #[path = "../src/language.rs"]
 mod language;
 #[allow(dead_code)]
-#[path = "../src/terminal/notice.rs"]
-mod notice;
+#[path = "../src/terminal/progress_line.rs"]
+mod progress_line;
 #[path = "../src/terminal/remedy.rs"]
 mod remedy;
 
@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
 use language::Language;
-use notice::Notice;
+use progress_line::Notice;
 
 /// エラーは、そのまま読者に見せる文である。
 type Outcome<T> = Result<T, Box<dyn Error>>;

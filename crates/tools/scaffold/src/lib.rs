@@ -137,9 +137,6 @@ fn reinstall(root: &Path, directory: &str) -> Result<()> {
 
 /// `language` のひな型 `project` と、修了課題 1 のワーカー `exam1` のあるディレクトリ。
 fn home(root: &Path, language: &Language) -> PathBuf {
-    if *language == RUST {
-        return root.join(TRACK);
-    }
     root.join(TRACK).join("languages").join(language.name.to_lowercase())
 }
 
@@ -175,7 +172,7 @@ fn write_project(root: &Path, directory: &Path, language: &Language) -> Result<(
 
 /// Rust のひな型のうち、どの言語にも要るものを足す。
 fn share_files(root: &Path, directory: &Path, language: &Language) -> Result<()> {
-    let shared = root.join(TRACK).join("project");
+    let shared = home(root, &RUST).join("project");
     for script in [Backend::LUA, Backend::SQL] {
         copy(&shared.join("src").join(script), &directory.join(language.source).join(script))?;
     }
@@ -255,7 +252,7 @@ fn stage(root: &Path, judge: &Path, language: &Language) -> Result<()> {
         copy_code(&judge.join(format!("solutions/{step}")), &exam)?;
     }
     copy_code(&home(root, language).join("exam1"), &exam)?;
-    copy(&root.join(TRACK).join("exam1/moves.txt"), &exam.join("moves.txt"))
+    copy(&home(root, &RUST).join("exam1/moves.txt"), &exam.join("moves.txt"))
 }
 
 /// 本とプロジェクトに、互いの場所を記録する。
@@ -280,7 +277,8 @@ fn install_judge(root: &Path, judge: &Path, language: &Language) -> Result<()> {
     if *language == RUST {
         return Ok(());
     }
-    let manifest = read_template_from(&root.join(TRACK).join("project/Cargo.toml"), "[workspace]")?;
+    let manifest =
+        read_template_from(&home(root, &RUST).join("project/Cargo.toml"), "[workspace]")?;
     write(&judge.join("Cargo.toml"), &manifest.replace(".judge/", ""))
 }
 

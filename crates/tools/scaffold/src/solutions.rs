@@ -8,8 +8,7 @@ use track::process::Backend;
 /// 読者が書くファイル。
 const FILES: [&str; 5] = ["lock.rs", "store.rs", "worker.rs", Backend::LUA, Backend::SQL];
 /// ひな型と、Rust でない言語の解答のあるディレクトリ。
-const TEMPLATES: [&str; 3] =
-    ["crates/kit/track/project", "crates/kit/track/exam1", "crates/kit/track/languages"];
+const TEMPLATES: &str = "crates/kit/track/languages";
 
 /// ルートから見た、`step` の Rust の解答のあるフォルダー。
 fn source(step: &Step) -> PathBuf {
@@ -24,7 +23,7 @@ pub fn of(root: &Path, step: &Step) -> impl Iterator<Item = PathBuf> + use<> {
 
 /// 読者が書くファイルの、書き始める前のもの。
 pub fn starter(root: &Path) -> [PathBuf; FILES.len()] {
-    FILES.map(|file| root.join("crates/kit/track/project/src").join(file))
+    FILES.map(|file| root.join("crates/kit/track/languages/rust/project/src").join(file))
 }
 
 /// ひな型か解答のファイル `path` の、読者のプロジェクトでの名前。ほかのファイルでは `None`。
@@ -32,7 +31,7 @@ pub fn starter(root: &Path) -> [PathBuf; FILES.len()] {
 pub fn name_in_project(path: &Path) -> Option<String> {
     let name = path.file_name()?.to_str()?;
     let folder = path.parent()?;
-    let is_template = TEMPLATES.iter().any(|it| folder.starts_with(it));
+    let is_template = folder.starts_with(TEMPLATES);
     let is_step = STEPS.iter().any(|step| folder == source(step));
     let is_solution = is_step && FILES.contains(&name);
     if !is_template && !is_solution {

@@ -11,7 +11,7 @@ use snapshot_format::{CHAPTERS, Content, Entry, Kind, Pinned, Provenance};
 
 use crate::diagram;
 use crate::system::files;
-use crate::system::names::{near, no_such};
+use crate::system::suggest::{near, no_such};
 
 /// 1 つの図か表。中身は、初めて使うときに読む。
 #[derive(Debug)]

@@ -1,8 +1,8 @@
 //! 管理者のワーカー。読者のコードの代わりに動き、注文の個数だけ在庫を補充する。
 
-use crate::io::Io;
-use crate::program::Program;
-use crate::protocol::{Name, Reply, Request};
+use crate::api::io::Io;
+use crate::api::program::Program;
+use crate::api::protocol::{Name, Reply, Request};
 
 /// ワーカーだけのプログラム。サーバーは、読者のものを使う。
 pub(super) const ADMIN: Program = Program {

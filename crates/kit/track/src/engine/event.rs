@@ -3,8 +3,8 @@
 use std::fmt;
 
 use super::cause::Failure;
-use crate::io::{Call, Order, Verb};
-use crate::protocol::{Ms, Name, Reply, Request, Role};
+use crate::api::io::{Call, Order, Verb};
+use crate::api::protocol::{Ms, Name, Reply, Request, Role};
 
 /// 実行の間ずっと変わらない設定。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -2,8 +2,8 @@
 
 use super::event::{Client, Delivery, Loss, Move, Restart};
 use super::world::World;
-use crate::io::{Call, Verb};
-use crate::protocol::{Ms, Role};
+use crate::api::io::{Call, Verb};
+use crate::api::protocol::{Ms, Role};
 
 /// ワーカーの次の呼び出しに入れる故障。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::cause::Failure;
 use super::event::Client;
-use crate::protocol::{Ms, Token};
+use crate::api::protocol::{Ms, Token};
 
 /// どの実行でも成り立ってほしいこと。`Frees` と `Progress` は活性で、ほかは安全性である。
 #[derive(Clone, Copy, Debug, PartialEq)]

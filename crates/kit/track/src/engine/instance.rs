@@ -5,10 +5,10 @@ use std::rc::Rc;
 use std::task::{Context, Waker};
 
 use super::cause::Failure;
-use crate::disk::{Disk, Operation, Record};
-use crate::io::{Call, Io, Mailbox, Order};
-use crate::program::{Handler, Program, Task};
-use crate::protocol::{Ms, Name, Reply, Request, Role};
+use crate::api::disk::{Disk, Operation, Record};
+use crate::api::io::{Call, Io, Mailbox, Order};
+use crate::api::program::{Handler, Program, Task};
+use crate::api::protocol::{Ms, Name, Reply, Request, Role};
 
 /// サーバーかワーカーへの入力。最初の入力は、`Boot` か `Start` である。
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -2,8 +2,8 @@
 //! ストアへの書き込みが何を意味するかは問わず、補充、出荷、最後の在庫だけを見る。
 
 use super::event::{Client, Event, Exchange, What};
-use crate::io::{Call, Order};
-use crate::protocol::{INITIAL_STOCK, Reply, Request};
+use crate::api::io::{Call, Order};
+use crate::api::protocol::{INITIAL_STOCK, Reply, Request};
 
 /// 届いた注文と、それを賄う在庫。
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

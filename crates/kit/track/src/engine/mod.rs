@@ -10,7 +10,7 @@
 //!
 //! 1. `event.rs` は、起こせること([`Move`])と、起きたこと([`Event`])である。
 //! 2. `instance.rs` は読者のコードを 1 入力ずつ動かし、
-//!    `parts.rs` は、受けた入力の列をその状態とみなす。
+//!    `instance_cache.rs` は、受けた入力の列をその状態とみなす。
 //! 3. `world.rs` が手を実行し、`monitor.rs` が、出来事だけから害(`finding.rs`)を見つける。
 //!    注文をキャンセルしてよい修了課題では、`ledger.rs` と `admin.rs` も使う。
 //! 4. 故障がなければ、次の手は `schedule.rs` が決める。
@@ -24,30 +24,30 @@ mod fault;
 mod finding;
 pub(crate) mod fingerprint;
 mod instance;
+mod instance_cache;
 mod ledger;
 mod monitor;
-mod parts;
 mod run;
 mod schedule;
 mod script;
 mod script_text;
 mod search;
-mod story;
+mod trace;
 mod transcript;
 mod world;
 
-pub use crate::disk::Operation;
+pub use crate::api::disk::Operation;
 pub use cause::{Cause, Failure};
 pub use event::{Client, Clock, Delivery, Event, Exchange, Job, Loss, Move, Restart, Setup, What};
 pub use fault::{Fault, Target};
 pub use finding::{Defence, Finding, Harm, Properties, Property, seconds};
 pub use instance::{Input, Instance, Output, Signal, Subject};
+pub use instance_cache::Parts;
+pub(crate) use instance_cache::{is_repeated, unrepeatable};
 pub use monitor::{Lease, Monitor};
-pub use parts::Parts;
-pub(crate) use parts::{is_repeated, unrepeatable};
 pub use run::{Mark, Run};
 pub use script::{Action, CallName, Impossible, Script};
 pub use script_text::{Line, half_width};
 pub use search::{Outcome, Search};
-pub use story::Story;
+pub use trace::Story;
 pub use world::World;

@@ -7,8 +7,8 @@
 use super::event::{Client, Clock, Delivery, Event, Exchange, Loss, Restart, Setup, What};
 use super::finding::{Defence, Finding, Harm, Property, seconds};
 use super::ledger::Ledger;
-use crate::io::{Call, Order, Verb};
-use crate::protocol::{INITIAL_STOCK, Ms, Reply, Request, Role, Token};
+use crate::api::io::{Call, Order, Verb};
+use crate::api::protocol::{INITIAL_STOCK, Ms, Reply, Request, Role, Token};
 
 /// 検品せずに取得と延長をこれだけ続けたら、期限を待たずに、注文は終わらないとみなす。
 const MOST_IDLE_GRANTS: u16 = 500;

@@ -5,11 +5,11 @@ use std::time::{Duration, Instant};
 
 use super::event::{Client, Delivery, Event, Job, Move, Setup};
 use super::instance::Subject;
-use super::parts::Parts;
-use super::story::Story;
+use super::instance_cache::Parts;
+use super::trace::Story;
 use super::world::World;
-use crate::io::{Order, Verb};
-use crate::protocol::{Ms, Request, Role};
+use crate::api::io::{Order, Verb};
+use crate::api::protocol::{Ms, Request, Role};
 
 /// 進行中の実行。筋書きが何も言わない間は、どのワーカーもふつうに動く。
 ///

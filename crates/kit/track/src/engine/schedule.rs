@@ -5,7 +5,7 @@
 
 use super::event::{Client, Delivery, Move};
 use super::world::{Condition, World};
-use crate::protocol::Ms;
+use crate::api::protocol::Ms;
 
 impl World {
     /// 故障を入れなければ、次に起きる手。することが残っていなければ `None`。

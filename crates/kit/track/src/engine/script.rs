@@ -7,10 +7,10 @@ use std::fmt;
 use super::event::{Client, Clock, Delivery, Event, Loss, Move, Restart, Setup, What};
 use super::instance::Subject;
 use super::run::Run;
-use super::story::Story;
+use super::trace::Story;
 use super::world::Condition;
-use crate::io::{Call, Order, Verb};
-use crate::protocol::{INITIAL_STOCK, Ms, Request, Role};
+use crate::api::io::{Call, Order, Verb};
+use crate::api::protocol::{INITIAL_STOCK, Ms, Request, Role};
 
 /// 筋書きの 1 手。
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -2,8 +2,8 @@
 
 use super::event::{Client, Delivery, Loss, Setup};
 use super::script::{Action, CallName};
-use crate::io::Order;
-use crate::protocol::Role;
+use crate::api::io::Order;
+use crate::api::protocol::Role;
 
 /// 筋書きのファイルの、手の書いてある 1 行。
 #[derive(Clone, Copy, Debug)]

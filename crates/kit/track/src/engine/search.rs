@@ -9,8 +9,8 @@ use super::fault::Fault;
 use super::finding::{Harm, Properties};
 use super::fingerprint;
 use super::instance::Subject;
-use super::parts::Parts;
-use super::story::Story;
+use super::instance_cache::Parts;
+use super::trace::Story;
 use super::world::World;
 
 /// 破れた実行をこの数だけ見つけたら、もっと分かりやすい例を探すのをやめる。

@@ -4,9 +4,9 @@ use std::fmt;
 
 use super::event::{Client, Delivery, Event, Exchange, Loss, Restart, What};
 use super::finding::seconds;
-use super::story::Story;
-use crate::io::{Call, Verb};
-use crate::protocol::{Reply, Role};
+use super::trace::Story;
+use crate::api::io::{Call, Verb};
+use crate::api::protocol::{Reply, Role};
 
 /// 続く検品がこの箱の数を超えたら、初めと終わりだけを見せる。
 const FEW_BOXES: usize = 4;

@@ -4,11 +4,11 @@ use super::cause::Failure;
 use super::event::{Client, Clock, Delivery, Event, Exchange, Job, Move, Restart, Setup, What};
 use super::finding::{Properties, Property};
 use super::instance::{Input, Output, Signal};
+use super::instance_cache::{Part, Parts};
 use super::monitor::Monitor;
-use super::parts::{Part, Parts};
-use crate::disk::Operation;
-use crate::io::{Call, Order};
-use crate::protocol::{Ms, Reply, Request, Role};
+use crate::api::disk::Operation;
+use crate::api::io::{Call, Order};
+use crate::api::protocol::{Ms, Reply, Request, Role};
 
 /// 時刻を進めずに続けられる呼び出しの数。待たずに回るループでも、いずれ時間が過ぎるようにする。
 const LONGEST_BURST: u32 = 64;

@@ -1,10 +1,10 @@
 //! 各ステップの事故の筋書き。
 //! どこで止めるかを呼び出しの種類で指すので、どんな作りのワーカーにも使える。
 
+use crate::api::io::{Order, Verb};
+use crate::api::protocol::{Request, Role};
 use crate::engine::Client::{A, B, Twin};
 use crate::engine::{Client, Delivery, Loss, Move, Restart, Run};
-use crate::io::{Order, Verb};
-use crate::protocol::{Request, Role};
 
 /// 題のついた筋書き。
 #[derive(Clone, Copy, Debug)]

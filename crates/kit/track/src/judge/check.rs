@@ -3,13 +3,14 @@
 use std::cell::Cell;
 use std::fmt;
 
-use super::rule::Rule;
-use super::step::{Pace, Step};
-use super::steps::{EXPLORED, LAST, STEPS};
-use super::trial::Examiner;
-use super::verdict::{Judged, Verdict};
-use super::{aging, server_walk};
 use crate::engine::Subject;
+use crate::judge::explore::exhaustive::Examiner;
+use crate::judge::explore::long_run;
+use crate::judge::explore::server_walk;
+use crate::judge::spec::rule::Rule;
+use crate::judge::step::{Pace, Step};
+use crate::judge::step_table::{EXPLORED, LAST, STEPS};
+use crate::judge::verdict::{Judged, Verdict};
 
 /// ステップの 1 つの探索で試す実行の数の上限。呼び出しの多いワーカーでも、読者を待たせない。
 const MOST_RUNS: usize = 150_000;
@@ -122,7 +123,7 @@ impl Step {
         }
         self.servers
             .iter()
-            .map(|role| aging::check(subject, self.rules, *role, aging::ROUNDS))
+            .map(|role| long_run::check(subject, self.rules, *role, long_run::ROUNDS))
             .sum()
     }
 

@@ -6,19 +6,19 @@
 //! 間に挟む故障をシードで決める。
 
 use self::Attack::{CrashBefore, LateWrite, LoseReply, PowerCut, WriteAfterRead};
-use super::accidents::{pause_before, until_inspecting};
-use super::nemesis::VERBS;
-use super::outage::cut_power;
-use super::random::Random;
-use super::step::Pace;
-use super::steps::{LAST, STEPS};
-use super::verdict::Verdict;
+use crate::api::io::{Order, Verb};
+use crate::api::protocol::Role;
 use crate::engine::{
     Client, Defence, Delivery, Fault, Finding, Move, Properties, Property, Run, Story, Subject,
     What,
 };
-use crate::io::{Order, Verb};
-use crate::protocol::Role;
+use crate::judge::accidents::{pause_before, until_inspecting};
+use crate::judge::explore::nemesis::VERBS;
+use crate::judge::explore::outage::cut_power;
+use crate::judge::explore::random::Random;
+use crate::judge::step::Pace;
+use crate::judge::step_table::{LAST, STEPS};
+use crate::judge::verdict::Verdict;
 
 /// 2 人のワーカーに起こす故障。
 #[derive(Clone, Copy)]

@@ -1,12 +1,12 @@
 //! 1 つのステップを表すデータの形と、その事故を起こすときの時間の進め方。
 
-use super::accidents::Accident;
-use super::rule::Rule;
-use super::trial::Trial;
-use super::verdict::Verdict;
+use crate::api::protocol::{Reply, Role};
 use crate::engine::{Fault, Harm, Properties, Run, Setup, Story, Subject, What};
+use crate::judge::accidents::Accident;
+use crate::judge::explore::exhaustive::Trial;
+use crate::judge::spec::rule::Rule;
+use crate::judge::verdict::Verdict;
 use crate::process::Backend;
-use crate::protocol::{Reply, Role};
 
 /// 1 つのステップ。判定のコードはステップの番号を知らず、ここに書かれたことだけを試す。
 #[derive(Debug)]

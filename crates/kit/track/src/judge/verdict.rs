@@ -2,18 +2,18 @@
 
 use std::fmt;
 
-use super::blame::{self, Blame};
-use super::lock_spec::LockSpec;
-use super::rule::{Check, Rule};
-use super::stall::{self, Stall};
-use super::store_spec::StoreSpec;
+use crate::api::io::{Call, Verb};
+use crate::api::protocol::{Reply, Request, Role};
 use crate::engine::unrepeatable;
 use crate::engine::{
     Cause, Delivery, Event, Exchange, Finding, Harm, Properties, Property, Setup, Story, Subject,
     What,
 };
-use crate::io::{Call, Verb};
-use crate::protocol::{Reply, Request, Role};
+use crate::judge::explain::blame::{self, Blame};
+use crate::judge::explain::stall::{self, Stall};
+use crate::judge::spec::lock::LockSpec;
+use crate::judge::spec::rule::{Check, Rule};
+use crate::judge::spec::store::StoreSpec;
 
 /// サーバーだけを試すときに問う性質。応答することのほかは、仕様が決める。
 pub(super) const RESPONSIVE: Properties = Properties::of(&[Property::Progress]);

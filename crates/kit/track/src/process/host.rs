@@ -5,8 +5,8 @@ use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::{iter, thread};
 
 use super::wire::{KILL, parse_input, read_line, spell_output};
+use crate::api::program::Program;
 use crate::engine::Subject as _;
-use crate::program::Program;
 
 /// 127.0.0.1 の `port` で待ち受け、そのアドレスを表示する。
 /// `port` が 0 か使用中なら、OS に選ばせる。

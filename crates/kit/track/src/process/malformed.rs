@@ -1,7 +1,7 @@
 //! プロトコルにない行の、どのフィールドがどう誤っているかを述べる。
 
+use crate::api::protocol::Name;
 use crate::engine::{Cause, Failure};
-use crate::protocol::Name;
 
 /// 行の初めの語と、そのあとに並ぶものの、ひな型での名前。
 const FIELDS: [(&str, &[&str]); 12] = [

@@ -4,9 +4,9 @@
 
 use std::collections::VecDeque;
 
+use crate::api::io::Call;
+use crate::api::protocol::{Ms, Name, Reply, Request, Token};
 use crate::engine::{Input, Output};
-use crate::io::Call;
-use crate::protocol::{Ms, Name, Reply, Request, Token};
 
 /// ワーカーの 1 周に含まれる、呼び出しの数の上限。
 const LONGEST_CYCLE: usize = 6;

@@ -10,8 +10,8 @@ use std::{fs, thread};
 use super::child::Process;
 use super::remote::Processes;
 use super::wire::TIMEOUT;
+use crate::api::protocol::{Ms, Reply, Request, Role};
 use crate::engine::{Input, Instance, Output, Subject};
-use crate::protocol::{Ms, Reply, Request, Role};
 
 /// 起動を待つ間に、接続を試す回数と間隔。
 const ATTEMPTS: usize = 500;

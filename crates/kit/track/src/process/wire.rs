@@ -4,10 +4,10 @@ use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
 use std::time::Duration;
 
-use crate::disk::{Operation, parse_record, spell};
+use crate::api::disk::{Operation, parse_record, spell};
+use crate::api::io::Order;
+use crate::api::protocol::{Malformed, Request, Role, parse};
 use crate::engine::{Input, Output};
-use crate::io::Order;
-use crate::protocol::{Malformed, Request, Role, parse};
 
 /// 応答を待つ、本物の時間。
 pub const TIMEOUT: Duration = Duration::from_secs(3);

@@ -1,13 +1,13 @@
 //! ステップと演習に共通の、端末での見せ方と、`--watch` の選択肢。
 
-mod notice;
+mod progress_line;
 mod remedy;
 
 use std::io::{self, IsTerminal as _, Write as _};
 use std::sync::mpsc::{self, Receiver};
 use std::{env, thread};
 
-pub use notice::{Notice, bar};
+pub use progress_line::{Notice, bar};
 pub use remedy::{remedy, with_remedy};
 
 use crate::engine::half_width;
@@ -44,7 +44,7 @@ pub fn paint(text: &str) -> String {
 /// `text` を、色をつけて標準出力に書く。`| head` のように読み手が先に閉じても、騒がない。
 pub fn print(text: &str) {
     let mut out = io::stdout();
-    notice::above(|| drop(out.write_all(paint(text).as_bytes()).and_then(|()| out.flush())));
+    progress_line::above(|| drop(out.write_all(paint(text).as_bytes()).and_then(|()| out.flush())));
 }
 
 /// [`print()`] して、改行する。

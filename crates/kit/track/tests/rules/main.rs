@@ -6,7 +6,6 @@
 
 #![cfg(test)]
 
-mod aging;
 mod checks;
 mod evidence;
 mod exams;
@@ -14,6 +13,7 @@ mod finish;
 mod history;
 mod ledger;
 mod lock_spec;
+mod long_run;
 mod monitor;
 mod programs;
 mod source;

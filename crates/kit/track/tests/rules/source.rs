@@ -9,7 +9,7 @@ fn objection(template: &str, line: &str) -> Option<String> {
     Language::of(Path::new(template)).unwrap().objection(line, false)
 }
 
-const RUST: &str = "project";
+const RUST: &str = "languages/rust/project";
 const GO: &str = "languages/go/project";
 const PYTHON: &str = "languages/python/project";
 const TYPESCRIPT: &str = "languages/typescript/project";

@@ -9,7 +9,7 @@ use track::engine::half_width;
 use track::judge::{STEPS, Step};
 
 use crate::progress::ANSWERS;
-use crate::system::names;
+use crate::system::suggest;
 
 /// 演習の置き場所。
 pub(super) const FOLDER: &str = "crates/exercises";
@@ -78,7 +78,7 @@ impl Catalog {
                  自分のプロジェクトで、cargo judge {step} を実行する。"
             );
         }
-        let missing = names::no_such("演習", name, &self.keys);
+        let missing = suggest::no_such("演習", name, &self.keys);
         bail!("{missing}すべての名前は cargo run -- exercise で見られる。")
     }
 

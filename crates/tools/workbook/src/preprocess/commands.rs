@@ -8,7 +8,8 @@ use crate::preprocess::directives::{self, Directive};
 use crate::system::files;
 
 /// 読者のプロジェクトのエイリアス。1 行に 1 つを、`judge = …` の形で書いてある。
-const PROJECT_ALIASES: &str = include_str!("../../../../kit/track/project/.cargo/config.toml");
+const PROJECT_ALIASES: &str =
+    include_str!("../../../../kit/track/languages/rust/project/.cargo/config.toml");
 /// 本のフォルダーでしか動かない `cargo` のコマンドに、現れる文字列。
 const BOOK_SIGNS: [&str; 4] = ["cargo track ", "cargo run -- ", " -p ", " crates/"];
 
@@ -51,7 +52,7 @@ pub fn slug(line: &str) -> String {
 /// # Errors
 /// 保存されていないとき。
 pub fn output(root: &Path, line: &str) -> Result<String> {
-    let path = format!("tests/tests/snapshots/commands__{}.snap", slug(line));
+    let path = format!("tests/snapshots/commands__{}.snap", slug(line));
     snapshot_format::read(&root.join(&path))?.with_context(|| {
         format!(
             "{line} の出力の記録 {path} がない。\
@@ -65,9 +66,9 @@ pub fn output(root: &Path, line: &str) -> Result<String> {
 /// # Errors
 /// 保存されていないとき。
 pub fn transcript(root: &Path, name: &str) -> Result<String> {
-    let path = format!("tests/tests/snapshots/track__{name}.snap");
+    let path = format!("tests/snapshots/track__{name}.snap");
     snapshot_format::read(&root.join(&path))?
-        .with_context(|| format!("{path} がない。tests/tests/track で固定する。"))
+        .with_context(|| format!("{path} がない。tests/track で固定する。"))
 }
 
 /// `book/` の原稿に載っているコマンド。ファイルの名前順、出てくる順で、重なりはない。

@@ -12,7 +12,7 @@
 //! | `{{#command cargo test -p lease}}` | コマンドと、その出力の記録 |
 //! | `{{#about 前提の文}}` | この章を読む時間と作る時間。章の題の次に書く |
 //! | `{{#minutes 章 章+}}` | 章を読む時間の合計。`+` をつけた章は、作る時間も足す |
-//! | `{{#transcript 名前}}` | 読者が打つコマンドと、その出力の記録(`tests/tests/track`) |
+//! | `{{#transcript 名前}}` | 読者が打つコマンドと、その出力の記録(`tests/track`) |
 //! | `{{#code 2 lock.rs acquire grant}}` | 挙げた関数の解答。`state` は、型の宣言と初期化を指す |
 //! | `{{#change 4 worker.rs run process}}` | 挙げた関数の解答の、前のステップからの変更 |
 //! | `{{#exercise 章/名前}}` | 演習の、コマンド、畳んだヒント、解答へのリンク |

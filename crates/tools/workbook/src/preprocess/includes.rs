@@ -138,7 +138,7 @@ mod tests {
             ("files/lease.py:write", "lease.py"),
             ("../crates/chapters/04-fencing/src/store.rs:write", "src/store.rs"),
             ("../crates/chapters/22-postgres-lease/src/postgres.sql", "postgres.sql"),
-            ("../crates/kit/track/project/src/redis.lua", "redis.lua"),
+            ("../crates/kit/track/languages/rust/project/src/redis.lua", "redis.lua"),
             ("../crates/kit/track/languages/go/solutions/4/store.go", "store.go"),
             ("../crates/kit/track/languages/python/solutions/4/store.py", "src/store.py"),
             ("../crates/kit/track/languages/go/exam1/worker.go", "exam1/worker.go"),

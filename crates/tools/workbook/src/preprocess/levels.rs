@@ -18,7 +18,7 @@ use crate::preprocess::numbering::{PLAY_ANCHOR, Page, Place, relative};
 use crate::preprocess::player;
 use crate::preprocess::tables::Grid;
 use crate::system::files;
-use crate::system::names::no_such;
+use crate::system::suggest::no_such;
 
 /// 固定されたパズルと、置かれたページ。中身は、そのページをビルドするときに読む。
 #[derive(Debug)]

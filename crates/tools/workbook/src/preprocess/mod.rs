@@ -1,23 +1,23 @@
 //! mdBook の前処理。同じものを、このバイナリの中でも、`mdbook build` の外のコマンドとしても使う。
 
-mod change;
 pub(crate) mod code;
 pub mod commands;
 mod contents;
 pub mod directives;
 mod exercises;
 pub(crate) mod figures;
+mod footer;
 mod highlight;
 mod includes;
 mod levels;
 mod minutes;
 mod moves;
 pub(crate) mod numbering;
-mod pinned;
 mod player;
 mod predictions;
 mod runs;
 mod sliders;
+mod step_code;
 pub(crate) mod tables;
 mod terms;
 mod unclosed;
@@ -218,7 +218,7 @@ impl<'a> Expander<'a> {
 
         // 結びを足す。紙で読む予想の答えがあれば、それをページのいちばん後ろに残す。
         let end = out.rfind("\n<section class=\"answers\"").unwrap_or(out.len());
-        out.insert_str(end, &pinned::footer(self.library, page, &all, raw));
+        out.insert_str(end, &footer::footer(self.library, page, &all, raw));
 
         // 書き方が置いた Markdown も対象になるので、見出し、表、コードは最後に処理する。
         let out = typography::soften_headings(&out);
@@ -263,7 +263,7 @@ impl<'a> Expander<'a> {
                 Ok(figures::command(line, output))
             }
             Directive::Change { step, file, names, is_diff } => {
-                change::render(self.root, step, file, names, is_diff)
+                step_code::render(self.root, step, file, names, is_diff)
             }
             Directive::Exercise { key } => exercises::render(self.root, key),
             Directive::Level { id } => self.levels.block(id, page),

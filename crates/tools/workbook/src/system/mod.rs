@@ -2,8 +2,8 @@
 
 pub(crate) mod files;
 pub(crate) mod interrupt;
-pub(crate) mod names;
 pub(crate) mod paths;
 pub(crate) mod program;
 pub(crate) mod root;
+pub(crate) mod suggest;
 pub(crate) mod terminal;

@@ -10,7 +10,7 @@ fn every_directive_becomes_a_page() -> Result<()> {
     let book = Fixture::demo()?;
     // `{{#command}}` は、コマンドを実行せずに、この記録から出力を読む。
     book.write(
-        "tests/tests/snapshots/commands__cargo-test-p-demo.snap",
+        "tests/snapshots/commands__cargo-test-p-demo.snap",
         "---\nsource: a\nexpression: b\n---\nテスト 1 件\n\nok\n",
     )?;
     book.write(

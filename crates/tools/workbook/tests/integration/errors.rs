@@ -80,9 +80,7 @@ fn a_missing_output_is_reported() -> Result<()> {
     let book = Fixture::demo()?;
     let told = book.refusal("{{#command cargo test -p x}}\n")?;
     assert!(
-        told.contains(
-            "cargo test -p x の出力の記録 tests/tests/snapshots/commands__cargo-test-p-x.snap"
-        ),
+        told.contains("cargo test -p x の出力の記録 tests/snapshots/commands__cargo-test-p-x.snap"),
         "{told}"
     );
     assert!(told.contains("cargo test -p tests --test commands"), "{told}");

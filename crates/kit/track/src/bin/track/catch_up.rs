@@ -9,7 +9,7 @@ use track::terminal::{Notice, has_color, remedy, say};
 
 use crate::project::{Outcome, Project, SOLUTIONS};
 use crate::sources::FILES;
-use crate::{next_action, record, script};
+use crate::{cache, next_action, server_steps};
 
 /// 替えるファイルの組。[`FILES`] のすべての部分集合で、少ない順に試す。
 const CHOICES: [&[&str]; 8] = [
@@ -33,22 +33,22 @@ pub(crate) fn run(project: &Project, step: usize) -> Outcome<bool> {
     if step > LAST {
         replace_script(project, step)?;
     }
-    record::set_task(None)?;
+    cache::set_task(None)?;
     say(&next_action::after_step(step));
     Ok(true)
 }
 
 /// ステップ `step` の Lua か SQL が判定に通らなければ、解答に替える。
 fn replace_script(project: &Project, step: usize) -> Outcome<()> {
-    let files = [script::file(project, STEPS[step - 1].backend)];
+    let files = [server_steps::file(project, STEPS[step - 1].backend)];
     let [file] = &files;
-    if is_solution(step, file) || script::judge(project, step)?.is_ok() {
+    if is_solution(step, file) || server_steps::judge(project, step)?.is_ok() {
         report_nothing(step);
         return Ok(());
     }
     let attic = back_up(&files)?;
     overwrite(file, &solution(step, file)).inspect_err(|_| point_to_originals(&attic))?;
-    record::complete(&step.to_string())?;
+    cache::complete(&step.to_string())?;
     report(step, &files, &attic);
     Ok(())
 }
@@ -68,8 +68,8 @@ fn replace_program(project: &Project, step: usize) -> Outcome<()> {
     // エラーでも読者のファイルを元に戻すので、ここでは `?` で抜けない。
     let choice = find_choice(project, step, &attic);
     if let Ok(Some(replaced)) = choice {
-        record::advance(step)?;
-        record::set_failing(None)?;
+        cache::advance(step)?;
+        cache::set_failing(None)?;
         if replaced.is_empty() {
             // 何も替えていないので、コピーは残さない。
             fs::remove_dir_all(attic)?;

@@ -13,7 +13,7 @@ use track::terminal::say;
 
 use crate::project::{Failure, Outcome, Project, read_text, show};
 use crate::sources::Sources;
-use crate::{catch_up, next_action, record};
+use crate::{cache, catch_up, next_action};
 
 /// 課題 1 のひな型。ステップ 9 までの解答を含むので、課題を始めるまでは見えないところに置く。
 const COLLEAGUE: &str = ".judge/exam1";
@@ -29,12 +29,12 @@ pub(crate) fn run(project: &Project, number: &str) -> Outcome<bool> {
     };
     let name = format!("exam{number}");
     if !is_passed {
-        record::set_task(Some(&name))?;
+        cache::set_task(Some(&name))?;
         say(&format!("✗ 修了課題 {number}: ヒントは cargo hint {name} にある。"));
         return Ok(false);
     }
-    record::set_task(None)?;
-    record::complete(&name)?;
+    cache::set_task(None)?;
+    cache::complete(&name)?;
     say(&format!("✓ 修了課題 {number} は合格。{}", next_action::after_finish()));
     Ok(true)
 }
@@ -63,7 +63,7 @@ fn break_the_books(project: &Project) -> Outcome<bool> {
     let verdict = review::play(&Resident::new(colleague.command()), &script)?;
     say(&verdict.story.transcript(None));
     let is_rewritten = is_rewritten(&colleague.sources);
-    if is_rewritten && record::has_passed("exam1") {
+    if is_rewritten && cache::has_passed("exam1") {
         match &verdict.harm {
             Some(harm) => say(&format!("{harm}\n書き換えたワーカーも、この筋書きで壊れる。")),
             None => say("✓ 直したワーカーは、この筋書きに耐えた。在庫も出荷も、注文と合っている。"),
@@ -117,7 +117,7 @@ fn build_copy(project: &Project, binary: &'static str) -> Outcome<Project> {
 
 /// ステップ 9 に通ったプログラムのソースを、`directory` にコピーする。
 fn copy_sources(project: &Project, directory: &str) -> Outcome<()> {
-    record::require_program()?;
+    cache::require_program()?;
     let is_code =
         |path: &Path| path.extension() == Some(project.sources.language.extension.as_ref());
     copy_files(&project.sources.directory, directory, is_code)?;

@@ -1,19 +1,19 @@
 //! `cargo judge` などのコマンド。読者のコードをビルドして、判定にかける。
 
 mod adapter;
-mod card;
+mod cache;
 mod catch_up;
+mod diagnostics;
 mod digest;
 mod exam;
+mod failure_report;
 mod hints;
+mod judge_command;
 mod next_action;
 mod project;
-mod record;
-mod rerun;
-mod script;
-mod slips;
+mod redis_step;
+mod server_steps;
 mod sources;
-mod steps;
 mod watch;
 
 use std::env;
@@ -21,15 +21,15 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::process::{Command, ExitCode, Stdio};
 
+use cache::{FINISH, FINISH_ON_POSTGRES};
 use project::{Outcome, Project, read_text};
-use record::{FINISH, FINISH_ON_POSTGRES};
 use track::engine::half_width;
 use track::folders::{self, BOOK_FOLDER, BOOK_RECORD, Book, send_to_book};
 use track::judge::{self, Pace, STEPS, Verdict};
 use track::process::{Backend, Resident};
-use track::relay::{self, CHILD};
+use track::runtime::supervisor::{self, CHILD};
+use track::runtime::{replay, shell};
 use track::terminal::{Notice, print, say, with_remedy};
-use track::{replay, shell};
 
 const USAGE: &str = "使い方:
   cargo judge [ステップ] [--watch]  判定する。--watch は、保存のたびに繰り返す
@@ -58,7 +58,7 @@ fn main() -> ExitCode {
         replay::play_remote(&custom, address.first().and_then(|it| it.parse().ok()));
         return ExitCode::SUCCESS;
     }
-    if let Some(code) = relay::serve(&Resident::new(custom.clone()), &words) {
+    if let Some(code) = supervisor::serve(&Resident::new(custom.clone()), &words) {
         return code;
     }
 
@@ -84,9 +84,9 @@ fn main() -> ExitCode {
 /// コマンドを実行し、合格したかを返す。
 fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
     match *words {
-        ["judge"] => steps::judge(project, steps::pending(project)),
-        ["judge", "--watch"] => watch::run(project, steps::pending(project)),
-        ["judge", number] => steps::judge(project, step_number(number)?),
+        ["judge"] => judge_command::judge(project, judge_command::pending(project)),
+        ["judge", "--watch"] => watch::run(project, judge_command::pending(project)),
+        ["judge", number] => judge_command::judge(project, step_number(number)?),
         ["judge", number, "--watch"] | ["judge", "--watch", number] => {
             watch::run(project, step_number(number)?)
         }
@@ -95,8 +95,8 @@ fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
             project.replay(Some(address))
         }
         ["accident", number] => accident(project, step_number(number)?),
-        ["accident"] => accident(project, record::furthest().clamp(1, STEPS.len())),
-        ["hint"] => hint(project, &record::task(), 1),
+        ["accident"] => accident(project, cache::furthest().clamp(1, STEPS.len())),
+        ["hint"] => hint(project, &cache::task(), 1),
         ["hint", name] => hint(project, &half_width(name), 1),
         ["hint", name, nth @ ("1" | "2" | "3")] => hint(project, &half_width(name), nth.parse()?),
         ["exam"] => exam::run(project, next_action::pending_exam().unwrap_or("1")),
@@ -118,7 +118,7 @@ fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
 
 /// 最後に不合格になったプログラム。修了課題のコピーのこともある。
 fn failed(project: &Project) -> Project {
-    let exam = ["exam2", "exam3"].into_iter().find(|it| *it == record::failed_program());
+    let exam = ["exam2", "exam3"].into_iter().find(|it| *it == cache::failed_program());
     exam.map_or(project.clone(), |binary| exam::beside(project, binary))
 }
 
@@ -142,8 +142,8 @@ fn prepare(project: &Project, backend: Backend) -> Outcome<()> {
     backend.require()?;
     // 書きかけのワーカーの害は、Lua や SQL のせいに見えてしまう。
     if backend != Backend::Own {
-        record::require_program()?;
-        read_text(script::file(project, backend))?;
+        cache::require_program()?;
+        read_text(server_steps::file(project, backend))?;
     }
     project.build()
 }
@@ -199,7 +199,7 @@ fn hint(project: &Project, name: &str, nth: usize) -> Outcome<bool> {
 fn explore(project: &Project, bound: &str) -> Outcome<bool> {
     project.build()?;
     let is_sound = project.search(&["explore", bound])?;
-    if is_sound && record::has_passed(FINISH) {
+    if is_sound && cache::has_passed(FINISH) {
         say(&next_action::after_finish());
     } else if is_sound {
         say("次は cargo finish で、本物のプロセスを故障させる。");
@@ -229,10 +229,10 @@ fn finish(project: &Project, backend: Backend, words: &[&str]) -> Outcome<bool> 
             "長い実行から原因を探すより、cargo {shorter_check} で短い例を探すほうが早い。"
         ));
     } else if backend == Backend::Own {
-        record::complete(FINISH)?;
+        cache::complete(FINISH)?;
         say(&next_action::after_finish());
     } else {
-        record::complete(FINISH_ON_POSTGRES)?;
+        cache::complete(FINISH_ON_POSTGRES)?;
         say(&next_action::after_step(STEPS.len()));
     }
     Ok(verdict.is_sound())

@@ -2,18 +2,18 @@
 
 use track::judge::{LAST, STEPS};
 
-use crate::record::{self, FINISH, FINISH_ON_POSTGRES};
+use crate::cache::{self, FINISH, FINISH_ON_POSTGRES};
 
 /// ステップ `number` の次にすることを述べる文。もう通ったものは飛ばす。
 pub(crate) fn after_step(number: usize) -> String {
     let last = if number <= LAST { LAST } else { STEPS.len() };
-    if let Some(next) = (number + 1..=last).find(|it| !record::has_passed(&it.to_string())) {
+    if let Some(next) = (number + 1..=last).find(|it| !cache::has_passed(&it.to_string())) {
         return format!("次は、第 {} 章のステップ {next} である。", STEPS[next - 1].chapter);
     }
     let sentence = match number {
-        ..=LAST if record::has_passed(FINISH) => return after_finish(),
+        ..=LAST if cache::has_passed(FINISH) => return after_finish(),
         ..=LAST => "プログラムは完成である。次は第 10 章で、ゴールの cargo finish に進む。",
-        _ if record::has_passed(FINISH_ON_POSTGRES) => {
+        _ if cache::has_passed(FINISH_ON_POSTGRES) => {
             "次は本の「おわりに」で、自分のシステムに持ち帰る。"
         }
         _ => "仕上げは、cargo finish --postgres である。",
@@ -25,11 +25,11 @@ pub(crate) fn after_step(number: usize) -> String {
 /// `has_failed` は、事故の害でなく、プログラムが動かなかったことを表す。
 pub(crate) fn after_accident(number: usize, has_failed: bool) -> String {
     let mending = if STEPS[number - 1].mends_accident { number } else { number + 1 };
-    if record::has_passed(&mending.to_string()) {
+    if cache::has_passed(&mending.to_string()) {
         return format!("前は直っていた事故である。cargo judge {mending} で原因を調べる。");
     }
     let needed = (mending - 1).min(LAST);
-    if record::furthest() < needed {
+    if cache::furthest() < needed {
         return format!("事故を見るには、先に cargo judge でステップ {needed} までを通す。");
     }
     if has_failed {
@@ -41,14 +41,14 @@ pub(crate) fn after_accident(number: usize, has_failed: bool) -> String {
 
 /// まだ通っていない最初の修了課題の番号。
 pub(crate) fn pending_exam() -> Option<&'static str> {
-    ["1", "2", "3"].into_iter().find(|number| !record::has_passed(&format!("exam{number}")))
+    ["1", "2", "3"].into_iter().find(|number| !cache::has_passed(&format!("exam{number}")))
 }
 
 /// `cargo finish` や修了課題の次にすることを述べる文。
 pub(crate) fn after_finish() -> String {
     match pending_exam() {
         Some(number) => format!("次は、修了課題 {number}(cargo exam {number})である。"),
-        None if record::has_passed("10") || record::has_passed("11") => after_step(10),
+        None if cache::has_passed("10") || cache::has_passed("11") => after_step(10),
         None => "修了課題はすべて済んだ。次は、第 11 章である。".to_owned(),
     }
 }

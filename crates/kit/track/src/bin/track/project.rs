@@ -7,12 +7,12 @@ use std::{env, fs, io};
 
 use track::judge::STEPS;
 use track::language::{GO, Language, RUST};
-use track::relay::{self, CHILD, Ending, Listener, News};
+use track::runtime::supervisor::{self, CHILD, Ending, Listener, News};
 use track::terminal::{Notice, has_color, print, say};
 
-use crate::record::Stamp;
+use crate::cache::Stamp;
 use crate::sources::{FILES, Sources};
-use crate::{digest, record, rerun, slips};
+use crate::{cache, diagnostics, digest, failure_report};
 
 /// エラーは、そのまま読者に見せる文である。
 pub(crate) type Outcome<T> = Result<T, Box<dyn Error>>;
@@ -103,7 +103,7 @@ impl Project {
     /// ビルドして、コンパイラの警告を見せる。
     pub(crate) fn build(&self) -> Outcome<()> {
         let warnings = self.compile()?;
-        eprint!("{warnings}{}", slips::check_types(&self.sources));
+        eprint!("{warnings}{}", diagnostics::check_types(&self.sources));
         Ok(())
     }
 
@@ -128,7 +128,8 @@ impl Project {
         if let Some(sentence) = self.sources.language.toolchain_problem() {
             return Err(sentence.into());
         }
-        Err(slips::explain_build(&self.sources, &String::from_utf8_lossy(&output?.stderr)).into())
+        Err(diagnostics::explain_build(&self.sources, &String::from_utf8_lossy(&output?.stderr))
+            .into())
     }
 
     /// ビルドするコマンド。コンパイルしない言語では、ソースを読み込めることだけを確かめる。
@@ -271,23 +272,24 @@ impl Project {
         listener: Listener,
     ) -> io::Result<(Ending, String)> {
         // 別のプロセスのプログラムは、応答がなければ判定が自分で気づくので、見張らない。
-        let (ending, printed) = relay::run(self.child(is_linked, words), is_linked, listener)?;
+        let (ending, printed) = supervisor::run(self.child(is_linked, words), is_linked, listener)?;
         if !matches!(ending, Ending::Failed(_)) {
             return Ok((ending, printed.own));
         }
-        record::set_failed_program(self.binary)?;
+        cache::set_failed_program(self.binary)?;
         let cause = printed.cause;
-        let (report, findings) = rerun::annotate(self.child(is_linked, &["replay"]), printed)?;
-        Ok((ending, slips::explain(&self.sources, report, cause, findings)))
+        let (report, findings) =
+            failure_report::annotate(self.child(is_linked, &["replay"]), printed)?;
+        Ok((ending, diagnostics::explain(&self.sources, report, cause, findings)))
     }
 
     /// `cargo replay`。`address` は、読者がデバッガーで起動したプログラムのものである。
     pub(crate) fn replay(&self, address: Option<&str>) -> Outcome<bool> {
         let Some(address) = address else {
             self.compile()?;
-            return Ok(rerun::show(self.child(self.is_linked(), &["replay"]))?);
+            return Ok(failure_report::show(self.child(self.is_linked(), &["replay"]))?);
         };
-        Ok(rerun::show(self.child(false, &["replay", address]))?)
+        Ok(failure_report::show(self.child(false, &["replay", address]))?)
     }
 
     /// `words` の判定をする子プロセス。

@@ -8,7 +8,7 @@ use track::judge::{LAST, STEPS};
 use track::terminal::{Choice, Choices, bar, clear, remedy, say};
 
 use crate::project::{Outcome, Project};
-use crate::{hints, record, steps};
+use crate::{cache, hints, judge_command};
 
 /// 保存を調べる間隔。
 const POLL: Duration = Duration::from_millis(100);
@@ -23,14 +23,14 @@ pub(crate) fn run(project: &Project, mut number: usize) -> Outcome<bool> {
         // 判定している間の保存も見逃さないよう、時刻は判定の前に控える。
         let seen = last_change(Path::new("."));
         let is_passed = judge(project, number);
-        let has_next = is_passed && number.max(record::furthest()) < LAST;
+        let has_next = is_passed && number.max(cache::furthest()) < LAST;
         choices.offer(has_next);
         // 画面と一緒に「次は解答」の予告も消えたので、ヒントは初めから見せる。
         let mut hinted = 0;
         let moves_on = loop {
             match wait(&choices, seen) {
                 // 選べないのなら、初めて通ったあとの保存を、次のステップのものとみなす。
-                None => break has_next && !choices.is_open() && number == record::furthest(),
+                None => break has_next && !choices.is_open() && number == cache::furthest(),
                 Some(Choice::Next) if has_next => break true,
                 Some(Choice::Next) if !is_passed && number < LAST => say(&format!(
                     "まだ合格していない。飛ばすなら、cargo catch-up {number} で解答を入れる。"
@@ -45,7 +45,7 @@ pub(crate) fn run(project: &Project, mut number: usize) -> Outcome<bool> {
             choices.offer(has_next);
         };
         if moves_on {
-            number = record::current();
+            number = cache::current();
         }
     }
 }
@@ -54,13 +54,13 @@ pub(crate) fn run(project: &Project, mut number: usize) -> Outcome<bool> {
 fn judge(project: &Project, number: usize) -> bool {
     clear();
     say(&format!("== ステップ {number}\n"));
-    let is_passed = steps::judge(project, number).unwrap_or_else(|error| {
+    let is_passed = judge_command::judge(project, number).unwrap_or_else(|error| {
         let remedy = remedy(&error.to_string()).unwrap_or("上のエラーを直す。");
         say(&format!("{error}\n\n✗ 判定できない。{remedy}"));
         false
     });
     let total = STEPS.len();
-    let done = (1..=total).filter(|it| record::has_passed(&it.to_string())).count();
+    let done = (1..=total).filter(|it| cache::has_passed(&it.to_string())).count();
     let title = STEPS[number - 1].title;
     say(&format!("\n{} {done}/{total}  ステップ {number}: {title}", bar(done, total)));
     is_passed

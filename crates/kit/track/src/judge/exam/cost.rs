@@ -1,13 +1,13 @@
 //! 修了課題 3。故障のない決まった実行で `fsync` を数え、減らしても失うものがないかを確かめる。
 
+use crate::api::io::Order;
+use crate::api::protocol::Role;
 use crate::engine::{Client, Move, Run, Setup, Subject};
-use crate::io::Order;
-use crate::judge::aging;
 use crate::judge::check::{Coverage, confirmed};
-use crate::judge::outage::{BranchingRun, Probe};
-use crate::judge::steps::{LAST, STEPS};
+use crate::judge::explore::long_run;
+use crate::judge::explore::outage::{BranchingRun, Probe};
+use crate::judge::step_table::{LAST, STEPS};
 use crate::judge::verdict::{Judged, Verdict};
-use crate::protocol::Role;
 
 /// 処理させる注文の数。
 pub const ORDERS: u64 = 30;
@@ -39,7 +39,7 @@ pub fn syncs(subject: &dyn Subject) -> usize {
 pub fn check(subject: &dyn Subject) -> Result<Coverage, Box<Verdict>> {
     let counted = confirmed(subject, check_counted_run(subject))?;
     let aged =
-        confirmed(subject, aging::check(subject, STEPS[LAST - 1].rules, Role::Lock, GRANTS))?;
+        confirmed(subject, long_run::check(subject, STEPS[LAST - 1].rules, Role::Lock, GRANTS))?;
     Ok(Coverage { outages: counted + aged, ..Coverage::default() })
 }
 
@@ -52,7 +52,7 @@ fn orders() -> impl Iterator<Item = Order> {
 fn check_counted_run(subject: &dyn Subject) -> Judged<usize> {
     let step = &STEPS[LAST - 1];
     let title = format!("A が、3 個の注文を 1 件ずつ、{ORDERS} 件処理する。");
-    let probe = Probe { properties: step.properties, ..aging::PROBE };
+    let probe = Probe { properties: step.properties, ..long_run::PROBE };
     let mut trunk = BranchingRun::new(subject, Setup::STORY, step.rules, probe, title);
     for order in orders() {
         trunk.play(Move::Start(Client::A, order))?;

@@ -3,10 +3,10 @@
 //! キャンセルを忘れた誤りは、補充のあとで同じ注文が届くまで、帳簿に出ない。
 //! そこで、どの実行も、十分な補充と再配信で終える。
 
+use crate::api::io::Order;
+use crate::api::protocol::{INITIAL_STOCK, Ms};
 use crate::engine::{Client, Job, Setup};
-use crate::io::Order;
-use crate::judge::random::Random;
-use crate::protocol::{INITIAL_STOCK, Ms};
+use crate::judge::explore::random::Random;
 
 /// どの注文にも足りる補充の個数。
 pub(super) const PLENTY: u64 = 100_000;

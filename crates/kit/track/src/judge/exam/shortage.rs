@@ -4,18 +4,18 @@
 //! 決定を覚えているかは、補充してから同じ注文を届け、帳簿で確かめる。
 
 use super::orders::{PLENTY, restock};
+use crate::api::io::Order;
+use crate::api::protocol::{INITIAL_STOCK, Reply, Request, Role};
 use crate::engine::Client::{A, Admin, B, C};
 use crate::engine::Property::{Conduct, OneInspector, Progress, Settled, WithinLease};
 use crate::engine::{Client, Job, Move, Properties, Run, Setup, Subject, What};
-use crate::io::Order;
-use crate::judge::aging::order_of;
 use crate::judge::check::{Coverage, confirmed};
-use crate::judge::outage::{BranchingRun, Probe, answered, cut_power, next_move_since};
+use crate::judge::explore::exhaustive::{Trial, Workload, fitted};
+use crate::judge::explore::long_run::order_of;
+use crate::judge::explore::outage::{BranchingRun, Probe, answered, cut_power, next_move_since};
 use crate::judge::step::Step;
-use crate::judge::steps::{LAST, STEPS};
-use crate::judge::trial::{Trial, Workload, fitted};
+use crate::judge::step_table::{LAST, STEPS};
 use crate::judge::verdict::{Judged, Verdict};
-use crate::protocol::{INITIAL_STOCK, Reply, Request, Role};
 
 /// 在庫の 100 個のうち、A が 60 個を引くので、B の 50 個には足りない。
 const SHORT: Workload = Workload::PAIR.ordering(60).against(B, 50);

@@ -6,9 +6,9 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use super::history::{Entry, History, reply_to_check};
+use crate::api::protocol::{Ms, Reply, Request};
 use crate::engine::seconds;
 use crate::process::postgres::{Answer, Database, PATIENCE, STUCK, Session, Statement};
-use crate::protocol::{Ms, Reply, Request};
 
 /// 混んだマシンでも、確かめている間には切れないリース期間。
 /// 時間の経過は、`expires_at` を縮めて作る。

@@ -4,10 +4,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::judge::lock_spec::LockSpec;
-use crate::judge::steps::{LAST, STEPS};
-use crate::judge::store_spec::StoreSpec;
-use crate::protocol::{Ms, Reply, Request, Role};
+use crate::api::protocol::{Ms, Reply, Request, Role};
+use crate::judge::spec::lock::LockSpec;
+use crate::judge::spec::store::StoreSpec;
+use crate::judge::step_table::{LAST, STEPS};
 
 /// 1 つのリクエストと、その応答。
 #[derive(Clone, Copy)]

@@ -14,7 +14,7 @@ use std::thread;
 use std::time::Duration;
 
 use self::driver::{Driver, Outcome, STALLED, TTL};
-use crate::protocol::{Name, Reply, Request, Role, Token};
+use crate::api::protocol::{Name, Reply, Request, Role, Token};
 
 /// 実行の初めの状態。
 #[derive(Clone, Copy, PartialEq)]

@@ -1,22 +1,22 @@
 //! ロックサーバーとストアの代わりに、使い捨ての PostgreSQL で読者の SQL を実行する。
 
-mod script;
 mod server;
 mod session;
+mod sql_file;
 
 use std::cell::RefCell;
 use std::path::Path;
 use std::rc::Rc;
 
-pub(crate) use script::Statement;
 pub(super) use server::find_programs;
 pub(crate) use session::{Answer, PATIENCE, STUCK, Session};
+pub(crate) use sql_file::Statement;
 
-use self::script::{Script, begins_with};
 use self::server::Server;
+use self::sql_file::{Script, begins_with};
 use super::remote::Processes;
+use crate::api::protocol::{Ms, Reply, Request, Role};
 use crate::engine::{Input, Instance, Output, Setup, Subject};
-use crate::protocol::{Ms, Reply, Request, Role};
 
 /// 読者の SQL と、それを実行するサーバー。エラーは、どれも読者に見せる文である。
 pub(crate) struct Database {

@@ -7,9 +7,9 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::time::Duration;
 use std::{fmt, mem, thread};
 
-use super::script::{Statement, at_line};
+use super::sql_file::{Statement, at_line};
+use crate::api::protocol::{Ms, Reply, Request};
 use crate::process::lines_of;
-use crate::protocol::{Ms, Reply, Request};
 
 /// 文の出力の終わりに、`psql` に表示させる印。
 const DONE: &str = "-- done ";

@@ -1,0 +1,65 @@
+//! ステップ 10 と 11。本物のサーバーで動かす Lua か SQL だけを判定し、読者のプログラムは使わない。
+
+use std::path::{Path, PathBuf};
+
+use track::judge::{STEPS, sql};
+use track::process::{Backend, find_command};
+use track::terminal::Notice;
+
+use crate::cache::{self, Stamp};
+use crate::project::{Outcome, Project, UNCHANGED};
+use crate::redis_step;
+
+const NO_LOCKCHECK: &str =
+    "応答とキーの TTL は、仕様に合っている。残りの判定には lockcheck が要る。
+本のフォルダーで cargo install --path crates/servers/lockcheck --locked を実行してから、やり直す。";
+
+/// 合格なら試したことを述べる文で、不合格ならその報告である。
+pub(crate) type Judged = Result<String, String>;
+
+/// 本物のサーバー `backend` で動かすファイル。
+pub(crate) fn file(project: &Project, backend: Backend) -> PathBuf {
+    let name = if backend == Backend::Redis { Backend::LUA } else { Backend::SQL };
+    Path::new(&project.sources.directory).join(name)
+}
+
+/// ステップ `number` を判定し、通れば控える。
+pub(crate) fn judge(project: &Project, number: usize) -> Outcome<Judged> {
+    STEPS[number - 1].backend.require()?;
+    let before = stamp(project, number)?;
+    let judged =
+        if before.has_passed(number) { Ok(UNCHANGED.to_owned()) } else { check(project, number)? };
+    // 判定の途中で保存されたら、通ったのがどちらの中身なのかが分からない。
+    if judged.is_ok() && stamp(project, number)? == before {
+        before.pass(number)?;
+        cache::complete(&number.to_string())?;
+    }
+    Ok(judged)
+}
+
+fn check(project: &Project, number: usize) -> Outcome<Judged> {
+    let script = file(project, STEPS[number - 1].backend);
+    if !is_on_redis(number) {
+        let _notice = Notice::new("PostgreSQL を起動して、SQL を判定している。10 秒ほどかかる。");
+        return Ok(sql::check(&script));
+    }
+    if let Err(report) = redis_step::check_replies(&script) {
+        return Ok(Err(report));
+    }
+    // lockcheck のビルドは長いので、それなしで分かる誤りがなくなってから求める。
+    find_command("lockcheck").ok_or(NO_LOCKCHECK)?;
+    Ok(redis_step::run_lockcheck(project, &script))
+}
+
+fn stamp(project: &Project, number: usize) -> Outcome<Stamp> {
+    let mut files = vec![file(project, STEPS[number - 1].backend)];
+    // lockcheck も、判定の一部である。
+    if is_on_redis(number) {
+        files.extend(find_command("lockcheck"));
+    }
+    Ok(Stamp::of(files)?)
+}
+
+fn is_on_redis(number: usize) -> bool {
+    STEPS[number - 1].backend == Backend::Redis
+}

@@ -1,0 +1,269 @@
+//! サーバーとワーカーの状態を、それまでに受けた入力の列で表す。
+//!
+//! 読者の型はコピーも比較もできないが、同じ入力の列には同じ出力を返す。
+//! そこで、入力の列を木にして共有し、読者のコードは、初めて現れた列に対してだけ実行する。
+
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+use super::admin::ADMIN;
+use super::cause::{Cause, Failure};
+use super::event::{Client, Loss, Restart};
+use super::fingerprint;
+use super::instance::{Input, Instance, Output, Subject};
+use crate::api::disk::{Operation, Record};
+
+/// 覚えておく入力の列の数。超えたら忘れる。もう一度実行するだけで、結果は変わらない。
+const MOST_KNOWN: usize = 200_000;
+/// 動かしたままにしておく数。1 回の実行に出てくる、すべてのサーバーとワーカーが収まる。
+const MOST_RUNNING: usize = 8;
+
+/// ある入力の列を受け終えた、サーバーかワーカー。コピーしても、中身は共有される。
+#[derive(Clone)]
+pub(super) struct Part(Rc<Node>);
+
+/// 入力の木の節。`parent` までの入力に続けて `input` を渡すと、`output` が返った。
+struct Node {
+    parent: Option<Part>,
+    input: Input,
+    output: Output,
+    /// 初めからここまでの入力の、フィンガープリント
+    key: u64,
+}
+
+impl Part {
+    /// 最後の入力に対する出力。
+    pub(super) fn output(&self) -> &Output {
+        &self.0.output
+    }
+
+    /// このサーバーが `restart` のように落ちたあとで、ディスクに残る記録。
+    ///
+    /// 途中で落ちる場合も、読者のコードは最後まで動かしてある。
+    /// 済んでいなかった操作を、ここで捨てる。
+    pub(super) fn surviving_records(&self, restart: Restart) -> Vec<Record> {
+        let mut records = Vec::new();
+        // `records` の先頭から数えて、`fsync` の済んだ件数。
+        let mut synced = 0;
+        for node in self.history() {
+            // 起動したときに読めた記録は、もうディスクに届いている。
+            if let Input::Boot { records: at_boot, .. } = &node.input {
+                records = at_boot.clone();
+                synced = records.len();
+            }
+            let Output::Reply { operations, .. } = &node.output else { continue };
+            // 途中で切れるのは、最後の入力への操作だけである。
+            let done = match restart.operations {
+                Some(count) if node.key == self.0.key => usize::from(count),
+                _ => operations.len(),
+            };
+            for operation in operations.iter().take(done) {
+                match operation {
+                    Operation::Append(record) => records.push(record.clone()),
+                    Operation::Sync => synced = records.len(),
+                }
+            }
+        }
+
+        // 済んだ操作のうち、落ち方によって失われるものを除く。
+        match restart.loss {
+            Loss::Nothing => {}
+            Loss::Unsynced => records.truncate(synced),
+            Loss::Latest(count) => records.truncate(records.len().saturating_sub(count)),
+        }
+        records
+    }
+
+    /// このサーバーが、起動してから `fsync` した回数。
+    pub(super) fn syncs(&self) -> usize {
+        let mut syncs = 0;
+        for node in self.history() {
+            if let Output::Reply { operations, .. } = &node.output {
+                syncs += operations.iter().filter(|it| **it == Operation::Sync).count();
+            }
+        }
+        syncs
+    }
+
+    /// 受けた入力と出力。古い順に並び、先頭には必ず起動の入力がある。
+    fn history(&self) -> Vec<&Node> {
+        let mut nodes = Vec::new();
+        let mut next = Some(self);
+        while let Some(Part(node)) = next {
+            nodes.push(&**node);
+            next = node.parent.as_ref();
+        }
+        nodes.reverse();
+        nodes
+    }
+}
+
+// 同じ入力の列を受けたものは同じ状態なので、比較にもハッシュにも `key` だけを使う。
+impl PartialEq for Part {
+    fn eq(&self, other: &Part) -> bool {
+        self.0.key == other.0.key
+    }
+}
+
+impl Eq for Part {}
+
+impl Hash for Part {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.0.key.hash(hasher);
+    }
+}
+
+impl Drop for Node {
+    /// 親を再帰で捨てると、終わらないワーカーの長い列でスタックがあふれる。
+    fn drop(&mut self) {
+        let mut next = self.parent.take();
+        while let Some(Part(parent)) = next {
+            // ほかからも指されている親に着いたら、そこで止まる。
+            next = Rc::into_inner(parent).and_then(|mut node| node.parent.take());
+        }
+    }
+}
+
+/// 読者のコードを実行して、サーバーとワーカーの次の状態を求める。
+pub struct Parts<'a> {
+    subject: &'a dyn Subject,
+    /// 実行済みの入力の列。覚えない設定では `None`
+    known: Option<fingerprint::Map<Part>>,
+    /// 動かしたままのものと、それが受けた入力の列の [`Node::key`]。最後に使ったものが末尾にある。
+    /// 続きの入力なら、初めから実行し直さずに済む。
+    running: Vec<(u64, Box<dyn Instance>)>,
+}
+
+impl<'a> Parts<'a> {
+    /// 1 本の実行のためのもの。どの入力も、省かずに読者のコードへ渡す。
+    pub fn new(subject: &'a dyn Subject) -> Parts<'a> {
+        Parts { subject, known: None, running: Vec::new() }
+    }
+
+    /// 枝分かれする探索のためのもの。同じ入力の列は、二度実行しない。
+    pub fn remembering(subject: &'a dyn Subject) -> Parts<'a> {
+        Parts { known: Some(fingerprint::Map::default()), ..Parts::new(subject) }
+    }
+
+    /// 分岐した実行のためのもの。`known` の出力は知っているが、動かしているものは共有しない。
+    pub(super) fn beside(&self, known: &[Part]) -> Parts<'a> {
+        let known = known.iter().map(|part| (part.0.key, part.clone())).collect();
+        Parts { known: Some(known), ..Parts::new(self.subject) }
+    }
+
+    /// `parent` に `input` を渡したあとの状態。`parent` がなければ、新しく起動する。
+    pub(super) fn feed(&mut self, parent: Option<&Part>, input: Input) -> Part {
+        let key = fingerprint::of(&(parent, &input));
+        if let Some(part) = self.known.as_ref().and_then(|known| known.get(&key)) {
+            return part.clone();
+        }
+
+        // 初めての列である。起動や再現の失敗も、出力の 1 つとして覚える。
+        let output = self.execute(parent, &input, key).unwrap_or_else(Output::Failed);
+        let part = Part(Rc::new(Node { parent: parent.cloned(), input, output, key }));
+        if let Some(known) = &mut self.known {
+            if known.len() >= MOST_KNOWN {
+                known.clear();
+            }
+            known.insert(key, part.clone());
+        }
+        part
+    }
+
+    /// `part` に続けて `inputs` が届きそうだと知らせる([`Subject::prefetch`])。
+    pub(super) fn prefetch(&self, part: &Part, inputs: impl Iterator<Item = Input>) -> bool {
+        let earlier = part.history().into_iter().map(|node| node.input.clone());
+        self.subject.prefetch(&earlier.chain(inputs).collect::<Vec<_>>())
+    }
+
+    /// `part` を動かしているものを終わらせる。本物のプロセスなら `kill -9` になる。
+    pub(super) fn kill(&mut self, part: &Part) {
+        drop(self.take(part));
+    }
+
+    /// `part` を動かしているもの。
+    pub(super) fn instance_of(&mut self, part: &Part) -> Option<&mut Box<dyn Instance>> {
+        let index = self.position(part)?;
+        let (_, instance) = &mut self.running[index];
+        Some(instance)
+    }
+
+    /// 読者のコードに `input` を渡す。
+    /// 続きを受けられるなら、`key` の列を受けたものとして動かしておく。
+    fn execute(
+        &mut self,
+        parent: Option<&Part>,
+        input: &Input,
+        key: u64,
+    ) -> Result<Output, Failure> {
+        let mut instance = match parent {
+            Some(parent) => self.revive(parent)?,
+            None => self.spawn(input)?,
+        };
+        let output = instance.feed(input);
+        // 注文を終えたワーカーと、失敗したものは、ここで捨てる。
+        if matches!(output, Output::Reply { .. } | Output::Call(_)) {
+            if self.running.len() >= MOST_RUNNING {
+                // いちばん長く使っていないものを終わらせる。
+                self.running.remove(0);
+            }
+            self.running.push((key, instance));
+        }
+        Ok(output)
+    }
+
+    /// `part` の状態にあるものを返す。動かしたままのものがなければ、同じ入力を初めから渡して作る。
+    fn revive(&mut self, part: &Part) -> Result<Box<dyn Instance>, Failure> {
+        if let Some(instance) = self.take(part) {
+            return Ok(instance);
+        }
+        let history = part.history();
+        let mut instance = self.spawn(&history[0].input)?;
+        for node in history {
+            let output = instance.feed(&node.input);
+            if !is_repeated(&node.output, &output) {
+                return Err(unrepeatable(node.input.recipient()));
+            }
+        }
+        Ok(instance)
+    }
+
+    /// `first` を受けるものを起動する。管理者のワーカーだけは、読者のコードを使わない。
+    fn spawn(&self, first: &Input) -> Result<Box<dyn Instance>, String> {
+        match first {
+            Input::Start { name, .. } if *name == Client::Admin.name() => ADMIN.instance(first),
+            _ => self.subject.instance(first),
+        }
+    }
+
+    /// `part` を動かしているものを、`running` から取り出す。
+    fn take(&mut self, part: &Part) -> Option<Box<dyn Instance>> {
+        let index = self.position(part)?;
+        let (_, instance) = self.running.remove(index);
+        Some(instance)
+    }
+
+    /// `part` を動かしているものの、`running` の中での位置。
+    fn position(&self, part: &Part) -> Option<usize> {
+        self.running.iter().position(|(key, _)| *key == part.0.key)
+    }
+}
+
+/// 同じ入力への 2 回の出力が、同じか。
+///
+/// ディスクの中身は比べない。`HashSet` を書き出す正しいストアでは、実行のたびに順序が変わる。
+pub(crate) fn is_repeated(before: &Output, now: &Output) -> bool {
+    match (before, now) {
+        (Output::Reply { reply: before, .. }, Output::Reply { reply: now, .. }) => before == now,
+        _ => before == now,
+    }
+}
+
+/// 同じ入力に違う出力を返した `who` について、原因と直し方を述べる。
+pub(crate) fn unrepeatable(who: &str) -> Failure {
+    let sentence = format!(
+        "{who}が、同じ入力に対して前と違う動きをした。\
+         グローバル変数、本物の時計、乱数は使わず、状態は引数と自分のフィールドだけから決める。"
+    );
+    Failure { cause: Cause::Unrepeatable, ..sentence.into() }
+}

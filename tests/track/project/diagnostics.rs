@@ -1,0 +1,146 @@
+//! 書き損じへの文と、不合格の実行の繰り返し。
+
+use std::fs;
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::process::Stdio;
+use std::thread;
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, bail, ensure};
+use regex::Regex;
+
+use super::{FAILS, Project, SUCCEEDS};
+
+/// 形は、そのファイルの先頭にある。
+const SLIPS: &str = include_str!("../mistakes.txt");
+
+/// `language` の書き損じを 1 つずつ `project` に入れて、判定の文を確かめる。
+fn check_slips(project: &Project, language: &str, extension: &str) -> Result<()> {
+    let slips: Vec<&str> = SLIPS.split("\n== ").filter(|it| it.starts_with(language)).collect();
+    ensure!(slips.len() >= 10, "{language} の書き損じが足りない");
+    for slip in slips {
+        let [_, step, stem, _] = slip.splitn(4, ' ').collect::<Vec<_>>()[..] else {
+            bail!("{slip} を読めない");
+        };
+        let marked = |mark: char| {
+            let texts = slip.lines().filter_map(move |line| line.strip_prefix(mark));
+            texts.map(|text| text.get(1..).unwrap_or_default().replace("\\n", "\n"))
+        };
+        let file = format!("{}/{stem}.{extension}", project.source);
+        project.solve(step.parse()?)?;
+        for (before, after) in marked('-').zip(marked('+')) {
+            project.edit(&file, &before, &after)?;
+        }
+
+        let printed = project.cargo(&format!("judge {step}"), FAILS).context(slip)?;
+        ensure!(marked('!').all(|it| printed.contains(&it)), "{slip}\n{printed}");
+        ensure!(!marked('?').any(|it| printed.contains(&it)), "{slip}\n{printed}");
+        let source = project.read(&file)?;
+        for code in marked('@') {
+            let number = 1 + source.lines().position(|it| it.contains(&code)).context(slip)?;
+            let place = Regex::new(&format!(r"{stem}\.{extension}(:| の ){number}\b"))?;
+            ensure!(place.is_match(&printed), "{number} 行目を指していない: {slip}\n{printed}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "Go と Node.js を使う"]
+fn weekly_a_slip_in_go_or_typescript_is_named_with_its_line() -> Result<()> {
+    let go = Project::in_language("go")?;
+    check_slips(&go, "go", "go")?;
+    let project = Project::in_language("typescript")?;
+    check_slips(&project, "typescript", "ts")?;
+
+    // tsc がなければ入れ方を、あればその指摘を知らせる。合否は、どちらでも変わらない。
+    project.solve(1)?;
+    assert!(project.cargo("judge 2", FAILS)?.contains("npm install"));
+    fs::create_dir_all(project.path("node_modules/.bin"))?;
+    project.fake("node_modules/.bin/tsc", "echo 'src/lock.ts(3,1): error TS2322'; exit 2")?;
+    assert!(project.cargo("judge 1", SUCCEEDS)?.contains("src/lock.ts(3,1)"));
+    assert!(!project.cargo("judge 2", FAILS)?.contains("npm install"));
+    Ok(())
+}
+
+#[test]
+#[ignore = "Python のプロジェクトを判定する"]
+fn a_slip_in_python_is_named_with_its_line_and_a_debugger_may_stop_the_run() -> Result<()> {
+    let project = Project::in_language("python")?;
+    assert!(project.cargo("replay", FAILS)?.contains("繰り返す実行がない"));
+    check_slips(&project, "python", "py")?;
+
+    project.solve(3)?;
+    project.cargo("judge 4", FAILS)?;
+    let printed = project.cargo("replay", SUCCEEDS)?;
+    assert!(printed.contains("WRITE 1 97         → OK  (src/worker.py:14)"), "{printed}");
+
+    // 判定があきらめる 3 秒より長く、ブレークポイントで止めておく。
+    project.edit("src/worker.py", "io.ship(", "name == 'A' and breakpoint(); io.ship(")?;
+    let mut python = std::process::Command::new("python3");
+    python.args(["-B", "src/main.py", "host"]).current_dir(&project.directory);
+    let mut host = python.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
+    let mut keys = host.stdin.take().context("入力がない")?;
+    let address = BufReader::new(host.stdout.take().context("出力がない")?).lines().next();
+    thread::spawn(move || {
+        thread::sleep(Duration::from_secs(12));
+        keys.write_all(b"continue\n")
+    });
+    let replayed =
+        project.cargo(&format!("replay {}", address.context("アドレスがない")??), SUCCEEDS);
+    host.kill()?;
+    host.wait()?;
+    assert!(replayed?.contains("✗ 在庫は 97 になった"));
+    Ok(())
+}
+
+#[test]
+#[ignore = "読者のプロジェクトをビルドする"]
+fn prints_stand_in_the_timeline_of_the_failing_run() -> Result<()> {
+    let project = Project::new()?;
+    project.solve(3)?;
+    project.edit(
+        "store",
+        "self.stock = value;",
+        "println!(\"{value} にする\"); self.stock = value;",
+    )?;
+    project.edit("worker", "io.ship(", "eprintln!(\"書いた\"); io.ship(")?;
+    let expected = [
+        "ストア | 95 にする",
+        "12.000 秒 B WRITE 2 95 → OK",
+        "B | 書いた",
+        "12.000 秒 B SHIP 5 → OK",
+    ];
+    let place = "(src/worker.rs:13)";
+    for (line, is_ok) in [("judge 4", FAILS), ("replay", SUCCEEDS)] {
+        let printed = project.cargo(line, is_ok)?;
+        assert_eq!(printed.contains(place), line == "replay", "{printed}");
+        let printed = printed.replace(place, "");
+        let squeezed = printed.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(squeezed.contains(&expected.join(" ")), "{printed}");
+        assert!(!printed.contains("もう一度届く"), "{printed}");
+        assert_eq!(printed.matches("にする").count(), 2, "{printed}");
+    }
+
+    // 直したあとは、動きの変わったところで止まる。
+    project.solve(4)?;
+    let printed = project.cargo("replay", FAILS)?;
+    assert!(printed.contains("ストアの動きが「OK」から「STALE 2」に変わった"), "{printed}");
+    Ok(())
+}
+
+#[test]
+#[ignore = "Redis を使う"]
+fn the_five_lines_of_lua_do_what_their_comments_say() -> Result<(), String> {
+    let script = tests::root().join("crates/chapters/21-redis-lock/steps/primer.lua");
+    // スクリプトの最初の引数は、リース期間である。
+    let redis = track::process::redis::Redis::launch(&script, 7)?;
+    let ask = || redis.ask(track::Request::Read);
+    assert_eq!(ask()?, "NONE");
+    redis.command("SET {stock}:lock 8");
+    assert_eq!(ask()?, "OTHER");
+    redis.command("SET {stock}:lock 7 PX 600000");
+    let left = ask()?.strip_prefix("7 ").and_then(|it| it.parse().ok());
+    assert!(left.is_some_and(|left: u64| (1..=600_000).contains(&left)));
+    Ok(())
+}
