@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use regex::Regex;
-use snapshot_format::{Kind, Pinned, Provenance};
+use snapshot_format::{ContentKind, Pinned, Provenance};
 use tests::{crate_dir, pages, read, root, whole_book};
 use workbook::library::{Item, Library};
 use workbook::preprocess::commands;
@@ -34,7 +34,7 @@ fn every_story_and_table_stands_in_a_page() -> Result<()> {
     let book = whole_book()?;
     let demos: String = book.lines().filter(|line| line.starts_with("{{#demo ")).collect();
     for item in library.items() {
-        if item.entry.kind == Kind::Timeline && linked.contains(item.key().as_str()) {
+        if item.entry.kind == ContentKind::Timeline && linked.contains(item.key().as_str()) {
             continue;
         }
         let directive = format!("{{{{#{} {} ", item.directive(), item.key());
@@ -172,9 +172,9 @@ fn has_recording(item: &Item) -> Result<bool> {
         None => item.entry.name.clone(),
     };
     Ok(match item.entry.kind {
-        Kind::Timeline => dir.join(format!("recorded/{file}.json")).is_file(),
+        ContentKind::Timeline => dir.join(format!("recorded/{file}.json")).is_file(),
         // 表と絵は、どのファイルから作ったかが名前で決まらないので、ディレクトリだけを見る。
-        Kind::Table | Kind::Drawing => {
+        ContentKind::Table | ContentKind::Drawing => {
             dir.join("recorded").is_dir() || dir.join("measured").is_dir()
         }
     })
@@ -195,7 +195,8 @@ fn is_vouched_for_by_its_table(item: &Item, library: &Library) -> bool {
         return false;
     }
     // `表_行_列` から、行と列を除く。
-    let table = key.rsplitn(3, '_').last().and_then(|table| library.get(table, Kind::Table).ok());
+    let table =
+        key.rsplitn(3, '_').last().and_then(|table| library.get(table, ContentKind::Table).ok());
     table.is_some_and(|table| table.entry.provenance == item.entry.provenance)
 }
 
@@ -203,12 +204,12 @@ fn is_vouched_for_by_its_table(item: &Item, library: &Library) -> bool {
 fn every_provenance_has_its_evidence() -> Result<()> {
     let library = Library::read(&root())?;
     // 概念図は主張の根拠にしないので、裏づけも求めない。
-    let claims = library
-        .items()
-        .filter(|it| (it.entry.kind, it.entry.provenance) != (Kind::Drawing, Provenance::Concept));
+    let claims = library.items().filter(|it| {
+        (it.entry.kind, it.entry.provenance) != (ContentKind::Drawing, Provenance::Concept)
+    });
     for item in claims.filter(|it| !is_vouched_for_by_its_table(it, &library)) {
         let key = item.key();
-        let is_timeline = item.entry.kind == Kind::Timeline;
+        let is_timeline = item.entry.kind == ContentKind::Timeline;
         let is_recorded = has_recording(item)?;
         let provenance = item.entry.provenance;
         // 記録から描いた時系列には、ほかの出どころをつけられない。
@@ -439,7 +440,9 @@ fn rust_sources(mut folders: Vec<PathBuf>) -> Result<String> {
 #[test]
 fn every_timeline_tells_its_outcome() -> Result<()> {
     let mut malformed = Vec::new();
-    for item in Library::read(&root())?.items().filter(|item| item.entry.kind == Kind::Timeline) {
+    for item in
+        Library::read(&root())?.items().filter(|item| item.entry.kind == ContentKind::Timeline)
+    {
         let outcome = &item.timeline()?.outcome;
         if outcome.is_empty() || outcome.ends_with('。') {
             malformed.push(item.key());

@@ -11,7 +11,7 @@ use anyhow::{Context as _, Result, anyhow};
 use chart::{Frame, Timeline};
 use scraper::{ElementRef, Html, Selector};
 use serde_json::{Value, json};
-use snapshot_format::Kind;
+use snapshot_format::ContentKind;
 use tests::{crate_dir, read, root};
 use workbook::library::{Item, Library, chapters};
 use workbook::preprocess::commands;
@@ -108,7 +108,7 @@ fn library() -> Result<&'static Library> {
 }
 
 /// 種類が `kind` の、すべての図や表。
-fn items(kind: Kind) -> Result<impl Iterator<Item = &'static Item>> {
+fn items(kind: ContentKind) -> Result<impl Iterator<Item = &'static Item>> {
     Ok(library()?.items().filter(move |item| item.entry.kind == kind))
 }
 
@@ -206,7 +206,7 @@ fn snapshot(item: &Item) -> Result<String> {
 /// すべての章の、すべての時系列。
 fn all_pinned() -> Result<&'static Vec<Pinned>> {
     static ALL: LazyLock<Result<Vec<Pinned>>> =
-        LazyLock::new(|| items(Kind::Timeline)?.map(Pinned::read).collect());
+        LazyLock::new(|| items(ContentKind::Timeline)?.map(Pinned::read).collect());
     ALL.as_ref().map_err(|error| anyhow!("{error:#}"))
 }
 
@@ -295,7 +295,7 @@ fn cell_words(cell: ElementRef<'_>) -> Result<String> {
 #[test]
 fn every_table_is_its_snapshot() -> Result<()> {
     let cell = select("th, td")?;
-    for item in items(Kind::Table)? {
+    for item in items(ContentKind::Table)? {
         let chart::Table { header, rows } = item.table()?.clone();
         let rows = [vec![header], rows].concat();
         let html = figure(&item.id())?;
@@ -313,7 +313,7 @@ fn split_words(cells: &[String]) -> Vec<Vec<&str>> {
 
 #[test]
 fn every_drawing_is_its_snapshot() -> Result<()> {
-    for item in items(Kind::Drawing)?.filter(|item| item.directive() != "diagram") {
+    for item in items(ContentKind::Drawing)?.filter(|item| item.directive() != "diagram") {
         let id = item.id();
         let html = figure(&id)?;
         let drawing = html.root_element();

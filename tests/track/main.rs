@@ -111,7 +111,7 @@ fn finish_is_lost_on_every_seed_without_any_one_defence() {
 
 #[test]
 fn a_seed_gives_the_same_run_and_another_seed_another() {
-    let moves = |seed| finish(&idempotency::PROGRAM, seed, Pace::Virtual).story.moves;
+    let moves = |seed| finish(&idempotency::PROGRAM, seed, Pace::Virtual).trace.moves;
     assert_eq!(moves(1), moves(1));
     assert_ne!(moves(1), moves(2));
 }

@@ -253,7 +253,7 @@ fn harm_at_worst_drift(margin: Ms) -> Option<Harm> {
     run.until(1_000);
     run.start_with(B, Order { inspection: 100, ..setup.order(B) });
     run.settle();
-    run.story("").harm(View::MACHINE.properties).map(|(_, harm)| harm)
+    run.trace("").harm(View::MACHINE.properties).map(|(_, harm)| harm)
 }
 
 #[test]

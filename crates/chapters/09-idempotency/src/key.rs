@@ -135,6 +135,6 @@ fn cell(title: &str, key: Key, script: Script) -> RunCell {
 
     // 出荷が合わない実行には、図をつける。
     let view = View { verbs: &[Verb::Write, Verb::Ship], ..View::STOCK.without_tokens() };
-    let timeline = draw(&run.story(title), view);
+    let timeline = draw(&run.trace(title), view);
     RunCell::run(true, if shipped > ordered { "二重に出荷" } else { "出荷漏れ" }, timeline)
 }

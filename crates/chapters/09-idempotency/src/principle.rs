@@ -1,6 +1,6 @@
 //! 注文を届いた順に記録するログに、比べるものを替えて、同じ障害を与える。時間の単位は秒である。
 
-use chart::{Effect, Impact, Kind, Lane, Pen, State, Status, TimeUnit, Timeline};
+use chart::{Effect, Impact, Lane, LaneKind, Pen, State, Status, TimeUnit, Timeline};
 use model_types::Client::{A, B};
 use pinning::{RunCell, RunTable};
 
@@ -93,7 +93,7 @@ impl Log {
         self.token = request.token;
         self.sequence = request.sequence;
         self.orders.push(request.order);
-        pen.look(LOG, State::idle(&self.to_text()));
+        pen.set_state(LOG, State::idle(&self.to_text()));
     }
 
     /// 受理した注文の ID を、届いた順に並べた文字列。
@@ -122,10 +122,10 @@ impl Request {
 
 /// [`FIRST`] と `second` を、`compares` を比べるログに届ける。
 fn timeline(title: &str, compares: &'static [Compared], second: Request) -> Timeline {
-    let mut pen = Pen::new(title, vec![A.lane(), B.lane(), Lane::new(LOG, Kind::Store)]);
+    let mut pen = Pen::new(title, vec![A.lane(), B.lane(), Lane::new(LOG, LaneKind::Store)]);
     let mut log = Log { compares, ..Log::default() };
     let is_first_delayed = second.order != FIRST.order;
-    pen.look(LOG, State::idle("(空)"));
+    pen.set_state(LOG, State::idle("(空)"));
     pen.end(0);
 
     // 1 つ目は、ネットワークで滞るか、届いて応答だけが失われる。

@@ -4,11 +4,11 @@
 //!
 //! ```
 //! use explore::model::{Design, Properties, Property, Shop};
-//! use model_check::{End, check};
+//! use model_check::{StopReason, check};
 //!
 //! let shop = Shop { design: Design::Fenced, grants: 1, orders: 2, writes: 1 };
 //! let report = check(&shop, &Properties, 10_000, |_| false);
-//! assert_eq!((report.end, report.stalled()), (End::Complete, None));
+//! assert_eq!((report.end, report.stalled()), (StopReason::Complete, None));
 //! assert!(report.path(Property::NeverGoBack as usize).is_none());
 //! assert!(report.path(Property::NoLostUpdate as usize).is_some());
 //! ```

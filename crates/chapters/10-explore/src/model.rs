@@ -3,7 +3,7 @@
 //! 時計はなく、リースはいつ失効してもよい。延長は「まだ失効しない」こと、
 //! 停止やクラッシュは「そのクライアントの手がしばらく選ばれない」ことと同じなので、手にはしない。
 
-use model_check::{Broken, Milestone, Model, Monitor};
+use model_check::{Milestone, Model, Monitor, Violations};
 use model_types::Client::{self, A, B};
 
 /// 注文の集まり。n 番目の注文を、n 番目のビットで表す。在庫も、どの注文を引いた値かで表す。
@@ -310,7 +310,7 @@ impl Monitor<Event> for Properties {
         0
     }
 
-    fn observe(&self, newest: &mut u8, event: &Event, broken: &mut Broken) {
+    fn observe(&self, newest: &mut u8, event: &Event, broken: &mut Violations) {
         match *event {
             Event::BothBelieve => broken.add(Property::OneBeliever as usize),
             Event::Accepted(write, overwritten) => {

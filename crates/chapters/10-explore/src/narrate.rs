@@ -1,6 +1,6 @@
 //! 手の列を、時系列の図にする。
 
-use chart::{Effect, Kind, Lane, Pen, State as Look, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State as Look, TimeUnit, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
 use model_types::Client::{self, A, B};
 use model_types::{HarmKind, belief_bar, rival_lanes, show_believers};
@@ -44,7 +44,7 @@ impl Narrate for Shop {
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let mut lanes = rival_lanes();
-        lanes.extend([Lane::new(LOCK, Kind::Service), Lane::new(STOCK, Kind::Store)]);
+        lanes.extend([Lane::new(LOCK, LaneKind::Service), Lane::new(STOCK, LaneKind::Store)]);
         // B の出てこない反例では、B のレーンを描かない。
         if !actions.contains(&Action::Acquire(B)) {
             lanes.retain(|lane| lane.name != "B");
@@ -199,15 +199,15 @@ impl Narrator {
         show_believers(&mut self.pen, [A, B].into_iter().filter(believes).collect());
         for client in [A, B] {
             let look = belief_bar(believes(&client), state.holder == Some(client));
-            self.pen.look(&client.to_string(), look);
+            self.pen.set_state(&client.to_string(), look);
         }
         let lock = match state.holder {
             Some(it) => Look::solid(&it.to_string()).by(&it.to_string()),
             None => Look::idle("(空き)"),
         };
-        self.pen.look(LOCK, lock);
+        self.pen.set_state(LOCK, lock);
         let value = stock(state.stock).to_string();
-        self.pen.look(STOCK, Look::idle(&value));
+        self.pen.set_state(STOCK, Look::idle(&value));
         self.pen.fact("値", &value);
         // 時計がないので、どの手の時刻も 0 とする。
         self.pen.end(0);

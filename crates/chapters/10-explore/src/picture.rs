@@ -1,7 +1,7 @@
 //! いちばん小さな範囲の、すべての状態の絵。箱と矢印は探索の結果で、箱の位置だけを手で決めてある。
 
 use chart::Drawing;
-use model_check::{Edge, End, Graph, graph};
+use model_check::{Edge, Graph, StopReason, graph};
 use model_types::Client::{self, A, B};
 
 use crate::model::{Action, Shop, State};
@@ -34,7 +34,7 @@ pub fn state_graph(shop: Shop) -> Drawing {
     let Graph { end, states, edges } = graph(&shop, MOST_STATES);
     let mut words: Vec<_> =
         states.iter().enumerate().map(|(at, state)| sentence(at, state, &edges)).collect();
-    if end == End::States {
+    if end == StopReason::States {
         words
             .push(format!("状態が {MOST_STATES} 個を超えたので打ち切った。この先は調べていない。"));
     }

@@ -7,7 +7,7 @@ use chart::{Cell, Status};
 use explore::model::{Action, Design, Properties, Property, Shop};
 use explore::state_graph;
 use model_check::{Narrate as _, Report};
-use pinning::{Figure, Provenance, RunCell, RunTable, Unbroken as _, explore, pin_figure};
+use pinning::{Figure, NoCounterexample as _, Provenance, RunCell, RunTable, explore, pin_figure};
 
 #[test]
 fn two_clients_and_a_lock_have_ten_states() {

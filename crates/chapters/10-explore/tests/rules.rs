@@ -3,7 +3,7 @@
 use anyhow::Result;
 use explore::model::{Action, Design, Properties, Shop};
 use model_check::{Edge, graph};
-use pinning::{Unbroken as _, explore};
+use pinning::{NoCounterexample as _, explore};
 
 #[test]
 fn a_range_in_which_nobody_writes_earns_no_tick() -> Result<()> {

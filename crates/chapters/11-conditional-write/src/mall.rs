@@ -7,7 +7,7 @@
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State, Stop, TimeUnit, Timeline};
 use model_types::HarmKind;
 use pinning::{Judged, Progress};
 
@@ -149,12 +149,14 @@ pub fn run(defence: Defence, delay: Delay) -> (String, Judged) {
 impl World {
     /// 最初の予定を入れ、初めの状態を描く。
     fn new(defence: Defence, delay: Delay) -> World {
-        let mut lanes =
-            vec![Lane::new(A.name, Kind::Actor).tone(1), Lane::new(B.name, Kind::Actor).tone(2)];
+        let mut lanes = vec![
+            Lane::new(A.name, LaneKind::Actor).tone(1),
+            Lane::new(B.name, LaneKind::Actor).tone(2),
+        ];
         if defence == Defence::Gateway {
-            lanes.push(Lane::new(GATEWAY, Kind::Store));
+            lanes.push(Lane::new(GATEWAY, LaneKind::Store));
         }
-        lanes.push(Lane::new(MALL, Kind::Store));
+        lanes.push(Lane::new(MALL, LaneKind::Store));
         let pen = Pen::new(&format!("{}({})", defence.name(), delay.name()), lanes);
 
         let first = match delay {
@@ -178,7 +180,7 @@ impl World {
         };
         world.show_stock();
         if defence == Defence::Gateway {
-            world.pen.look(GATEWAY, State::idle("トークン 0"));
+            world.pen.set_state(GATEWAY, State::idle("トークン 0"));
         }
         world.pen.end(0);
         world
@@ -189,7 +191,7 @@ impl World {
         match event {
             Event::Pause => {
                 self.pen.fault(A.name, "停止", "A が、送る直前に止まった。");
-                self.pen.look(A.name, State::idle("").stopped(Some(Stop::Paused)));
+                self.pen.set_state(A.name, State::idle("").stopped(Some(Stop::Paused)));
                 self.agenda.insert((LATE, Event::Send(A)));
             }
             Event::Expire => self.take_over(),
@@ -215,7 +217,7 @@ impl World {
         }
         if self.defence == Defence::Stonith {
             self.pen.mark(A.name, "電源断", "A の電源を切り、切れたことを確かめた。");
-            self.pen.look(A.name, State::idle("").stopped(Some(Stop::Dead)));
+            self.pen.set_state(A.name, State::idle("").stopped(Some(Stop::Dead)));
             // 送る前に止まっていた A は、もう再開しない。送ったあとの 97 は取り消せない。
             self.agenda.retain(|(_, event)| *event != Event::Send(A));
         }
@@ -226,7 +228,7 @@ impl World {
     fn send(&mut self, client: Client) {
         let Client { name, stock, .. } = client;
         // 止まっていたなら、ここで停止の表示を消す。
-        self.pen.look(name, State::idle(""));
+        self.pen.set_state(name, State::idle(""));
         self.pen.mark(name, &format!("送信 {stock}"), &format!("{name} が {stock} を送った。"));
         if self.defence == Defence::Gateway {
             self.screen(client);
@@ -243,7 +245,7 @@ impl World {
         }
 
         self.gateway.max_token = token;
-        self.pen.look(GATEWAY, State::idle(&format!("トークン {token}")));
+        self.pen.set_state(GATEWAY, State::idle(&format!("トークン {token}")));
         if self.gateway.passed.is_some() {
             self.pen.arrow([name, GATEWAY], true, "待機");
             self.pen.say("ゲートウェイは、先に通したリクエストの応答を待つ。");
@@ -349,7 +351,7 @@ impl World {
     /// モールの値を描く。
     fn show_stock(&mut self) {
         let stock = self.stock().to_string();
-        self.pen.look(MALL, State::idle(&stock));
+        self.pen.set_state(MALL, State::idle(&stock));
         self.pen.fact("値", &stock);
     }
 

@@ -4,8 +4,8 @@
 //! 時計もロックも使わない。リクエストの遅れと消失、クライアントの停止は、
 //! その手を選ばないことで表す。
 
-use chart::{Effect, Kind, Lane, Pen, State as Look, Timeline};
-use model_check::{Broken, Milestone, Model, Monitor, Narrate, NotEnabled, Transition, judge};
+use chart::{Effect, Lane, LaneKind, Pen, State as Look, Timeline};
+use model_check::{Milestone, Model, Monitor, Narrate, NotEnabled, Transition, Violations, judge};
 use model_types::{Client, Nodes};
 
 const NODES: [&str; 3] = ["N1", "N2", "N3"];
@@ -150,7 +150,7 @@ impl Monitor<Event> for Increasing {
         Seen::default()
     }
 
-    fn observe(&self, seen: &mut Seen, event: &Event, broken: &mut Broken) {
+    fn observe(&self, seen: &mut Seen, event: &Event, broken: &mut Violations) {
         match *event {
             Event::Began(client) => seen.before[client as usize] = seen.highest,
             Event::Issued(client, token) => {
@@ -176,7 +176,7 @@ impl Narrate for Counters {
 
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let clients = Client::ALL.map(Client::lane);
-        let nodes = NODES.map(|it| Lane::new(it, Kind::Service));
+        let nodes = NODES.map(|it| Lane::new(it, LaneKind::Service));
         let mut pen = Pen::new(title, [&clients[..self.clients], &nodes].concat());
         let mut history = Vec::new();
         let mut outcome = "";
@@ -189,7 +189,7 @@ impl Narrate for Counters {
             // 1 手で起きる出来事は、多くても 1 つである。
             if let [Event::Issued(client, token)] = step.events[..] {
                 pen.say(&format!("{client} のトークンは {token} になった。"));
-                pen.look(&client.to_string(), Look::solid(&format!("トークン {token}")));
+                pen.set_state(&client.to_string(), Look::solid(&format!("トークン {token}")));
                 // `judge` は、性質を破った出来事の位置を返す。最後の出来事の違反にだけ印をつける。
                 if judge(&Increasing, &history).contains(&(history.len() - 1, INCREASES)) {
                     pen.effect(Effect::harm(&client.to_string(), "トークンが戻る"));

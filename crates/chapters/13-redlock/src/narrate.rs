@@ -1,6 +1,8 @@
 //! 手の名前と、手の列の図。図に書く成否は、どれもモデルを実行した結果から取る。
 
-use chart::{Arrow, Kind, Lane, Mark, State as Look, Step, Stop, TimeUnit, Timeline, Verdict};
+use chart::{
+    Arrow, Lane, LaneKind, Mark, State as Look, Stop, TimeUnit, Timeline, TimelineStep, Verdict,
+};
 use model_check::{Model as _, Narrate, NotEnabled, Transition};
 use model_types::{Client, DOUBLE_ACQUISITION, Nodes, belief_bar, node_name, rival_lanes};
 
@@ -44,7 +46,7 @@ impl Narrate for Cluster {
         let mut failures = String::new();
         for (at, &Transition { action, before, after, .. }) in run.iter().enumerate() {
             let number = timeline.steps.len();
-            let mut step = Step::at(after.now(), "");
+            let mut step = TimelineStep::at(after.now(), "");
             // `assess` には 1 つ前の書き込みを渡すので、`written` を更新する前に呼ぶ。
             if let Some((effect, outcome)) =
                 harm::assess(&run[..=at], written, end.row.stock.amount)
@@ -90,9 +92,9 @@ impl Narrate for Cluster {
 /// レーンと手 0 だけの図。手 0 には、設定と初めの在庫を書く。
 fn opening(cluster: &Cluster, title: &str) -> Timeline {
     let mut lanes = rival_lanes();
-    lanes.extend(cluster.all().iter().map(|node| Lane::new(&node_name(node), Kind::Node)));
+    lanes.extend(cluster.all().iter().map(|node| Lane::new(&node_name(node), LaneKind::Node)));
     if cluster.guard.is_some() {
-        lanes.push(Lane::new(STOCK, Kind::Store));
+        lanes.push(Lane::new(STOCK, LaneKind::Store));
     }
 
     let mut timeline = Timeline::new(title, TimeUnit::Seconds, lanes);
@@ -115,7 +117,7 @@ struct Narrator<'a> {
     number: usize,
     before: State,
     after: State,
-    step: Step,
+    step: TimelineStep,
     /// この手で取得が失敗したわけ。結末の文の前に置く
     failure: Option<String>,
 }

@@ -7,7 +7,7 @@ use chart::{Status, Table, Timeline, grouped};
 use model_check::Narrate;
 use model_types::Client::{A, B};
 use model_types::{Nodes, Property, Time};
-use pinning::{Figure, ModelRun, Provenance, Unbroken as _, pin_figure};
+use pinning::{Figure, ModelRun, NoCounterexample as _, Provenance, pin_figure};
 use redlock::Action::{self, Acquire, Count, Land, Pause, Read, Restart, Resume, Tick, Write};
 use redlock::counters::Counters;
 use redlock::{Cluster, Fault, Guard, Recovery, counters_record, record};

@@ -4,7 +4,7 @@ use anyhow::Result;
 use model_check::Narrate as _;
 use model_types::Client::{A, B};
 use model_types::{Nodes, Property};
-use pinning::Unbroken as _;
+use pinning::NoCounterexample as _;
 use redlock::Action::{self, Acquire, Count, Land, Pause, Read, Restart, Resume, Tick, Write};
 use redlock::{Cluster, Fault, Guard, Recovery, Rules};
 

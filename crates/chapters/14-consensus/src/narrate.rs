@@ -5,7 +5,7 @@ mod logs;
 mod pair;
 mod renewal;
 
-use chart::{Effect, Kind, Lane, Pen, State, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State, TimeUnit, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
 use model_types::{Clients, Event, HarmKind, ObservedEvent, Token, node_name, show_believers};
 
@@ -149,7 +149,7 @@ fn draw_steps<M: Narrate>(
 
 /// `lanes` のあとに、`count` 台のノードのレーンを足す。
 fn with_nodes(mut lanes: Vec<Lane>, count: usize) -> Vec<Lane> {
-    lanes.extend((0..count).map(|node| Lane::new(&node_name(node), Kind::Node)));
+    lanes.extend((0..count).map(|node| Lane::new(&node_name(node), LaneKind::Node)));
     lanes
 }
 
@@ -178,7 +178,7 @@ fn show_clients(pen: &mut Pen, valid: Clients) {
     show_believers(pen, valid);
     for client in CLIENTS {
         let look = if valid.has(client) { State::solid("") } else { State::default() };
-        pen.look(&client.to_string(), look);
+        pen.set_state(&client.to_string(), look);
     }
 }
 
@@ -187,7 +187,7 @@ fn show_clients(pen: &mut Pen, valid: Clients) {
 fn show_node(pen: &mut Pen, id: usize, node: &Node) {
     let bar = if node.is_leader() { State::solid } else { State::hollow };
     let by = node.log().holder().map(|holder| holder.client.to_string());
-    pen.look(&node_name(id), State { by, ..bar(&node_label(node)) });
+    pen.set_state(&node_name(id), State { by, ..bar(&node_label(node)) });
 }
 
 /// 「ターム 2 ログ A-B」のように、タームとログを並べたラベル。

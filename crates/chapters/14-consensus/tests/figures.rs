@@ -17,7 +17,7 @@ use consensus::{LogFigure, Rule, Rules};
 use model_types::Client::{A, B};
 use model_types::Property::{OneValid, TokensIncrease};
 use model_types::{Holder, Token};
-use pinning::{Figure, ModelRun, Provenance, Unbroken as _, harmful_steps, pin_figure};
+use pinning::{Figure, ModelRun, NoCounterexample as _, Provenance, harmful_steps, pin_figure};
 
 /// 記録を取り直すコマンド。数分かかる。
 const RENEW: &str = "INSTA_UPDATE=always cargo test -p consensus -- --ignored";

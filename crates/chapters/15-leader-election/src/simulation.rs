@@ -4,7 +4,7 @@
 
 mod narrate;
 
-use chart::{Kind, Lane, Pen};
+use chart::{Lane, LaneKind, Pen};
 use model_types::Client::{self, A, B};
 use model_types::{Clients, Clock, Time, Token, rival_lanes};
 use pinning::Judged;
@@ -154,7 +154,7 @@ impl Simulation {
     /// 誰も取得していない状態から始める。図の最初の手には、時間の設定を載せる。
     fn new(scenario: Scenario, title: &str) -> Simulation {
         let mut lanes = rival_lanes();
-        lanes.push(Lane::new(LEASE, Kind::Service));
+        lanes.push(Lane::new(LEASE, LaneKind::Service));
         if scenario.pauses() {
             lanes.push(Stock::lane());
         }

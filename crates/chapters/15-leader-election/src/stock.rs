@@ -1,6 +1,6 @@
 //! ワーカーが読んで書き戻す在庫の行と、その図。害は、在庫の数を注文と突き合わせて判定する。
 
-use chart::{Effect, Kind, Lane, Pen, State};
+use chart::{Effect, Lane, LaneKind, Pen, State};
 use model_types::Client::{self, A, B};
 use model_types::{Deduction, HarmKind, Ledger, Token};
 use pinning::Progress;
@@ -64,12 +64,12 @@ impl Stock {
     /// 在庫を描くレーン。
     #[must_use]
     pub fn lane() -> Lane {
-        Lane::new(LANE, Kind::Store)
+        Lane::new(LANE, LaneKind::Store)
     }
 
     /// いまの在庫を、[`Stock::lane`] に描く。
     pub fn show(&self, pen: &mut Pen) {
-        pen.look(LANE, State::idle(&self.count().to_string()));
+        pen.set_state(LANE, State::idle(&self.count().to_string()));
     }
 
     /// `who` が、まだ在庫に触れていないか。

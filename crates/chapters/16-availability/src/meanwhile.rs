@@ -1,6 +1,6 @@
 //! 延長できないまま期限を迎えた A が、止まるか、出荷を続けるかを比べる。時間の単位は秒である。
 
-use chart::{Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
+use chart::{Lane, LaneKind, Pen, State, Stop, TimeUnit, Timeline};
 use leader_election::{Ending, Stock};
 use lease::lock::Lock;
 use model_types::Client::{self, A, B};
@@ -85,7 +85,7 @@ struct World {
 impl World {
     /// 誰もロックを持っていない状態から始め、それを図の最初の手にする。
     fn new(title: &str, policy: Policy) -> World {
-        let lanes = [rival_lanes(), vec![Lane::new(SERVICE, Kind::Service), Stock::lane()]];
+        let lanes = [rival_lanes(), vec![Lane::new(SERVICE, LaneKind::Service), Stock::lane()]];
         let mut world = World {
             policy,
             lock: Lock::new(LEASE, Disk::default()),
@@ -162,7 +162,7 @@ impl World {
         show_believers(&mut self.pen, self.believers);
         for who in [A, B] {
             let bar = belief_bar(self.believers.has(who), self.holder == Some(who));
-            self.pen.look(&who.to_string(), bar);
+            self.pen.set_state(&who.to_string(), bar);
         }
 
         // サービスのレーンには、動いている間だけ、持ち主か空きかを示す。
@@ -171,7 +171,7 @@ impl World {
         } else {
             holder_bar(self.holder)
         };
-        self.pen.look(SERVICE, service);
+        self.pen.set_state(SERVICE, service);
 
         self.stock.show(&mut self.pen);
         self.pen.end(now);

@@ -1,6 +1,6 @@
 //! 期待する保証と、そのモニター。起きた出来事だけから判定し、レプリカの中は見ない。
 
-use model_check::{Broken, Monitor};
+use model_check::{Monitor, Violations};
 
 use crate::cluster::{Event, Writer};
 
@@ -39,7 +39,7 @@ impl Monitor<Event> for GuaranteeMonitor {
         None
     }
 
-    fn observe(&self, done: &mut Self::Memory, event: &Event, broken: &mut Broken) {
+    fn observe(&self, done: &mut Self::Memory, event: &Event, broken: &mut Violations) {
         match *event {
             Event::Done(writer) if Some(writer) < *done => {
                 broken.add(Guarantee::ZombieNeverSucceeds as usize);

@@ -1,6 +1,6 @@
 //! 手の名前と、手の列の図。図に書く成否と害は、どれもモデルとモニターの結果から取る。
 
-use chart::{Arrow, Effect, Kind, Lane, Mark, Step, TimeUnit, Timeline, Verdict};
+use chart::{Arrow, Effect, Lane, LaneKind, Mark, TimeUnit, Timeline, TimelineStep, Verdict};
 use model_check::{Model as _, Narrate, NotEnabled, Transition, judge};
 use model_types::Nodes;
 
@@ -66,13 +66,15 @@ fn lanes(actions: &[Action]) -> Vec<Lane> {
         clients.push(READER);
     }
     // クライアントの色は、並べた順に 1 番から割り当てる。
-    let actors =
-        clients.into_iter().zip(1..).map(|(name, tone)| Lane::new(name, Kind::Actor).tone(tone));
-    actors.chain(NODES.map(|name| Lane::new(name, Kind::Node))).collect()
+    let actors = clients
+        .into_iter()
+        .zip(1..)
+        .map(|(name, tone)| Lane::new(name, LaneKind::Actor).tone(tone));
+    actors.chain(NODES.map(|name| Lane::new(name, LaneKind::Node))).collect()
 }
 
 /// レプリカの値を描く。書いたクライアントの色で塗る。
-fn show_replica(step: &mut Step, node: usize, state: &State) {
+fn show_replica(step: &mut TimelineStep, node: usize, state: &State) {
     let stored = state.replicas[node].stored;
     let by = Writer::of(stored.stock).map(|writer| writer.to_string());
     step.change(NODES[node], chart::State { by, ..chart::State::solid(&stored.stock.to_string()) });
@@ -80,10 +82,10 @@ fn show_replica(step: &mut Step, node: usize, state: &State) {
 }
 
 /// `actions` の `number` 番目の手。
-fn draw_step(number: usize, transition: &Transition<Cluster>, actions: &[Action]) -> Step {
+fn draw_step(number: usize, transition: &Transition<Cluster>, actions: &[Action]) -> TimelineStep {
     let Transition { action, before, after, events } = transition;
     // この図は手の順序だけを示すので、時刻はどの手も 0 とする。
-    let mut step = Step::at(0, &words(transition));
+    let mut step = TimelineStep::at(0, &words(transition));
     step.arrows = arrows(number, events, actions);
     if let Some(mark) = mark(*action, events) {
         step.action.clone_from(&mark.label);
@@ -226,7 +228,7 @@ fn assess(
 }
 
 /// 書き込みのトークンと遅延、拒否のわけ、読み取りの向きを、`step` に描き足す。
-fn explain(cluster: &Cluster, step: &mut Step, transition: &Transition<Cluster>) {
+fn explain(cluster: &Cluster, step: &mut TimelineStep, transition: &Transition<Cluster>) {
     let (Action::Write(writer, _) | Action::Land(writer, _)) = transition.action else {
         // 書き込みと見間違えないように、値の流れる向きに描く。
         for mut arrow in std::mem::take(&mut step.arrows) {

@@ -5,7 +5,7 @@ use leaderless::Writer::{A, B};
 use leaderless::{Action, Cluster, Guarantee, GuaranteeMonitor, Stamp, Timestamp, digits};
 use model_check::Narrate as _;
 use model_types::{Client, Nodes, Token};
-use pinning::{Figure, Provenance, RunCell, RunTable, Unbroken as _, explore, pin_figure};
+use pinning::{Figure, NoCounterexample as _, Provenance, RunCell, RunTable, explore, pin_figure};
 
 const N1: usize = 0;
 const N2: usize = 1;

@@ -5,7 +5,7 @@ use leaderless::Writer::{A, B};
 use leaderless::*;
 use model_check::{Narrate as _, judge};
 use model_types::{Nodes, Token};
-use pinning::{Unbroken as _, explore};
+use pinning::{NoCounterexample as _, explore};
 
 /// 1 つの整数に詰められる、シーケンス番号とトークンの上限。
 const MAX_COUNTER: u64 = (1 << Timestamp::COUNTER_BITS) - 1;

@@ -1,7 +1,7 @@
 //! 実行を図にする。ロックサービスは 1 本のレーンに描くので、外から見て同じ実行は、
 //! 方式が違っても同じ図になる。
 
-use chart::{Effect, Kind, Lane, Pen, State as Look, Stop, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State as Look, Stop, TimeUnit, Timeline};
 use model_check::{Model as _, Narrate, NotEnabled, Transition};
 use model_types::Client::{self, A, B};
 use model_types::{belief_bar, rival_lanes, show_believers};
@@ -35,11 +35,11 @@ impl Narrate for Batch {
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         // 二重取得の帯とロックのレーンは、ロックを取る方式にだけ置く。
         let mut lanes = if self.has_lock() {
-            [rival_lanes(), vec![Lane::new(LOCK, Kind::Service)]].concat()
+            [rival_lanes(), vec![Lane::new(LOCK, LaneKind::Service)]].concat()
         } else {
             vec![A.lane(), B.lane()]
         };
-        lanes.extend([WAREHOUSE, STOCK].map(|name| Lane::new(name, Kind::Store)));
+        lanes.extend([WAREHOUSE, STOCK].map(|name| Lane::new(name, LaneKind::Store)));
 
         let mut narrator = Narrator {
             batch: *self,
@@ -317,11 +317,11 @@ impl Narrator {
                 let stop = if self.batch.fault == Fault::Crash { Stop::Dead } else { Stop::Paused };
                 look = look.stopped(Some(stop));
             }
-            self.pen.look(&client.to_string(), look);
+            self.pen.set_state(&client.to_string(), look);
         }
         if self.batch.has_lock() {
             show_believers(&mut self.pen, [A, B].into_iter().filter(believes).collect());
-            self.pen.look(LOCK, self.lock_look(state));
+            self.pen.set_state(LOCK, self.lock_look(state));
         }
     }
 
@@ -329,10 +329,10 @@ impl Narrator {
     fn show_stores(&mut self, state: &State) {
         let orders = ORDERS.into_iter().zip(state.shipments);
         let shipped: i64 = orders.map(|(size, times)| size * i64::from(times)).sum();
-        self.pen.look(WAREHOUSE, Look::idle(&format!("{shipped} 個")));
+        self.pen.set_state(WAREHOUSE, Look::idle(&format!("{shipped} 個")));
 
         let stock = state.database.stock;
-        self.pen.look(STOCK, Look::idle(&stock.to_string()));
+        self.pen.set_state(STOCK, Look::idle(&stock.to_string()));
         self.pen.fact("値", &stock.to_string());
     }
 

@@ -1,6 +1,6 @@
 //! 結末の種類と、それを探索の中で見つけるモニター。
 
-use model_check::{Broken, Monitor};
+use model_check::{Monitor, Violations};
 use model_types::HarmKind;
 
 /// 実行の結末。大きいほど悪い。
@@ -82,7 +82,7 @@ impl Monitor<Event> for Judge {
 
     fn start(&self) {}
 
-    fn observe(&self, (): &mut (), event: &Event, broken: &mut Broken) {
+    fn observe(&self, (): &mut (), event: &Event, broken: &mut Violations) {
         broken.add(match event {
             Event::Reached(outcome) => outcome.property(),
             Event::Overlapped => OVERLAP,

@@ -2,7 +2,7 @@
 
 use chart::{Cell, Impact, Status, Table};
 use model_check::Narrate as _;
-use pinning::{ChapterError, RunCell, RunTable, Unbroken as _};
+use pinning::{ChapterError, NoCounterexample as _, RunCell, RunTable};
 
 use crate::batch::Batch;
 use crate::design::{Design, Fault, ROWS};

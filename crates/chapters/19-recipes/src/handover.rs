@@ -1,6 +1,6 @@
 //! ワーカーが途中で落ち、次のワーカーが初めからやり直すまでを、図のデータにする。
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State, Stop, TimeUnit, Timeline};
 use model_types::Client::{A, B};
 use pinning::{Judged, Progress};
 use track::INITIAL_STOCK;
@@ -21,7 +21,7 @@ const TAKEOVER: u64 = 10;
 /// A から順に、`limits` の数の手を終えて落ち、次のワーカーが引き継ぐ。最後のワーカーは落ちない。
 pub fn play(title: &str, way: Way, limits: &[usize]) -> Judged {
     let mut lanes = vec![A.lane(), B.lane()];
-    lanes.extend([QUEUE, DATABASE, PAYMENTS].map(|name| Lane::new(name, Kind::Store)));
+    lanes.extend([QUEUE, DATABASE, PAYMENTS].map(|name| Lane::new(name, LaneKind::Store)));
     let mut pen = Pen::new(title, lanes);
     let mut shop = Shop::default();
     show(&mut pen, shop, 0);
@@ -34,7 +34,7 @@ pub fn play(title: &str, way: Way, limits: &[usize]) -> Judged {
         // 3 人目からは、前に落ちたワーカーのレーンを使う。
         if nth >= 2 {
             pen.mark(by, "再起動", &format!("{by} が再起動した。"));
-            pen.look(by, State::default());
+            pen.set_state(by, State::default());
             pen.end(now);
         }
         if nth > 0 && !shop.acknowledged {
@@ -75,7 +75,7 @@ fn progress(shop: Shop, end: End) -> Progress {
 fn tell_crash(pen: &mut Pen, by: &str, way: Way, shop: Shop) {
     let label = if shop.acknowledged { "クラッシュ" } else { "ack の前にクラッシュ" };
     pen.fault(by, label, &format!("{by} が落ちた。"));
-    pen.look(by, State::default().stopped(Some(Stop::Dead)));
+    pen.set_state(by, State::default().stopped(Some(Stop::Dead)));
     // 落ちなければ請求されたのに、次のワーカーは請求せずに終わるなら、注文はここで消えている。
     let next = way.live(shop, None);
     let unharmed = way.live(Shop::default(), None);
@@ -159,9 +159,9 @@ fn show(pen: &mut Pen, shop: Shop, now: u64) {
     let charges = shop.served;
     // 注文を記録したあとは、インボックスとアウトボックスの行数を在庫に添える。
     let note = if shop.outbox { "請求待ち" } else { "" }.to_owned();
-    pen.look(QUEUE, State::idle(if shop.acknowledged { "(空)" } else { ORDER }));
-    pen.look(DATABASE, State { note, ..State::idle(&format!("在庫 {stock}")) });
-    pen.look(PAYMENTS, State::idle(&format!("請求 {charges} 回")));
+    pen.set_state(QUEUE, State::idle(if shop.acknowledged { "(空)" } else { ORDER }));
+    pen.set_state(DATABASE, State { note, ..State::idle(&format!("在庫 {stock}")) });
+    pen.set_state(PAYMENTS, State::idle(&format!("請求 {charges} 回")));
     pen.fact("在庫", &stock.to_string());
     pen.fact("請求", &charges.to_string());
     pen.end(now);

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use chart::{Effect, Kind, Lane, Pen, State, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State, TimeUnit, Timeline};
 use model_types::Client::{A, B};
 use model_types::{HarmKind, Ledger, RESOURCE};
 
@@ -37,10 +37,10 @@ pub fn timeline(title: &str, all: &[Operation], run: &str) -> Option<Timeline> {
 /// 2 つのプロセスと、`locks` のロックと、使うなら在庫のレーン。
 fn lanes(locks: &BTreeSet<&str>, uses_stock: bool) -> Vec<Lane> {
     let clients = CLIENTS.into_iter().zip(1..);
-    let mut lanes: Vec<_> = clients.map(|(it, n)| Lane::new(it, Kind::Actor).tone(n)).collect();
-    lanes.extend(locks.iter().map(|name| Lane::new(name, Kind::Service)));
+    let mut lanes: Vec<_> = clients.map(|(it, n)| Lane::new(it, LaneKind::Actor).tone(n)).collect();
+    lanes.extend(locks.iter().map(|name| Lane::new(name, LaneKind::Service)));
     if uses_stock {
-        lanes.push(Lane::new(RESOURCE, Kind::Store));
+        lanes.push(Lane::new(RESOURCE, LaneKind::Store));
     }
     lanes
 }
@@ -258,16 +258,16 @@ impl<'a> Narrator<'a> {
             } else {
                 State::hollow("")
             };
-            self.pen.look(CLIENTS[by], look);
+            self.pen.set_state(CLIENTS[by], look);
         }
 
         // ロックのレーンには、サーバーから見た持ち主を書く。
         for (name, holder) in &self.holders {
             let holder = holder.map(|it| CLIENTS[it]);
-            self.pen.look(name, holder.map_or(State::default(), |it| State::solid(it).by(it)));
+            self.pen.set_state(name, holder.map_or(State::default(), |it| State::solid(it).by(it)));
         }
         if let Some(stock) = self.stock {
-            self.pen.look(RESOURCE, State::idle(&stock.to_string()));
+            self.pen.set_state(RESOURCE, State::idle(&stock.to_string()));
             self.pen.fact(RESOURCE, &stock.to_string());
         }
         self.pen.end(seconds);

@@ -66,7 +66,7 @@ fn a_fault_after_setnx_leaves_the_lock_stuck() -> Result<()> {
     // 送らなかったものは履歴に残らないので、プロキシの記録にないことを確かめて、A の最後の手に添える。
     let requests = &SETNX.outcome(Try)?.findings[0].requests;
     if !requests.iter().any(|it| it.text.starts_with("PEXPIRE")) {
-        let is_by_a = |step: &&mut chart::Step| step.marks.iter().any(|it| it.lane == "A");
+        let is_by_a = |step: &&mut chart::TimelineStep| step.marks.iter().any(|it| it.lane == "A");
         let last = run.steps.iter_mut().rfind(is_by_a).context("A の手がない")?;
         last.mark("A", "期限をつけずに戻る");
         last.words += "PEXPIRE は送っていない。";

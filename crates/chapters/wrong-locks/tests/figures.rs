@@ -5,7 +5,7 @@ use lease::lock::Lock;
 use pinning::{Figure, Provenance, pin_figure};
 use track::Request::{Acquire, Release, Renew};
 use track::engine::Client::{A, Admin, B};
-use track::engine::{Clock, Delivery, Move, Properties, Property, Run, Setup, Story};
+use track::engine::{Clock, Delivery, Move, Properties, Property, Run, Setup, Trace};
 use track::{Order, Program, Verb, program};
 use track_chart::{Tokens, View, draw};
 use wrong_locks::parts;
@@ -38,7 +38,7 @@ fn a_crash_before_expire_never_frees_the_lock() {
         run.play(Move::Crash(A, None));
         run.until(20_000);
         run.send(B, Acquire { name: B.name() });
-        run.story("SETNX と EXPIRE を別々に送る")
+        run.trace("SETNX と EXPIRE を別々に送る")
     };
     let wrong = play(&Program { lock: parts::two_steps, ..UNFENCED });
     let right = play(&UNFENCED);
@@ -59,7 +59,7 @@ fn a_forced_unlock_loses_an_update() {
         run.send(Admin, Release { name: Admin.name(), token: 0 });
         run.start(B);
         run.until_after(A, Verb::Write);
-        run.story("期限の前に強制解除する")
+        run.trace("期限の前に強制解除する")
     };
     let wrong = play(&Program { lock: parts::deletable, ..UNFENCED });
     let right = play(&UNFENCED);
@@ -78,7 +78,7 @@ fn a_wrapped_token_shuts_out_the_new_holder() {
         run.settle();
         run.start(B);
         run.until_after(B, Verb::Write);
-        run.story("トークンがオーバーフローする")
+        run.trace("トークンがオーバーフローする")
     };
     let wrong = play(&Program { lock: parts::wrapping, ..FENCED });
     let right = play(&FENCED);
@@ -100,7 +100,7 @@ fn an_unordered_id_lets_a_stale_write_in() {
         run.until_after(B, Verb::Write);
         run.play(Move::Resume(A));
         run.until_after(A, Verb::Write);
-        run.story("順序のない ID をトークンにする")
+        run.trace("順序のない ID をトークンにする")
     };
     let wrong = play(&Program { lock: parts::unordered, ..FENCED });
     let right = play(&FENCED);
@@ -129,7 +129,7 @@ fn a_timestamp_token_goes_back_with_the_clock() {
 
         // 滞っていたただ 1 つのリクエスト、つまり A の書き込みが届く。
         run.play(Move::Land(0));
-        run.story("タイムスタンプをトークンにする")
+        run.trace("タイムスタンプをトークンにする")
     };
     let wrong = play(&Program { lock: parts::timestamping, ..FENCED });
     let right = play(&FENCED);
@@ -151,7 +151,7 @@ fn a_token_never_compared_protects_nothing() {
         run.until_after(B, Verb::Write);
         run.play(Move::Resume(A));
         run.until_after(A, Verb::Write);
-        run.story("トークンを保存するだけで比べない")
+        run.trace("トークンを保存するだけで比べない")
     };
     let wrong = play(&Program { store: parts::never_comparing, ..read_modify_write::PROGRAM });
     let right = play(&read_modify_write::PROGRAM);
@@ -171,7 +171,7 @@ fn matching_the_first_token_refuses_the_next() {
         run.settle();
         run.start(B);
         run.until_after(B, Verb::Write);
-        run.story("最初に見たトークンしか受理しない")
+        run.trace("最初に見たトークンしか受理しない")
     };
     let wrong = play(&Program { store: parts::matching_first, ..FENCED });
     let right = play(&FENCED);
@@ -193,7 +193,7 @@ fn taking_an_error_for_a_grant_loses_an_update() {
         // B の最初の呼び出しは取得で、そのリクエストが失われる。
         run.play(Move::Call(B, Delivery::Dropped));
         run.until_after(A, Verb::Write);
-        run.story("取得のエラーを成功とみなす")
+        run.trace("取得のエラーを成功とみなす")
     };
     let wrong = play(&program!(Lock, Store, parts::failing_open));
     let right = play(&UNFENCED);
@@ -218,7 +218,7 @@ fn a_watchdog_keeps_the_lock_for_a_hung_job() {
             run.send(A, Renew { name: A.name(), token: 1 });
         }
         run.settle();
-        run.story("ジョブがハングしてもウォッチドッグが延長する")
+        run.trace("ジョブがハングしてもウォッチドッグが延長する")
     };
     let wrong = play(&UNFENCED);
     let right = play(&Program { lock: parts::capped, ..UNFENCED });
@@ -232,12 +232,12 @@ fn a_watchdog_keeps_the_lock_for_a_hung_job() {
 }
 
 #[track_caller]
-fn assert_breaks(story: &Story, property: Property) {
+fn assert_breaks(story: &Trace, property: Property) {
     let harm = story.harm(Properties::of(&[property]));
     assert!(harm.is_some(), "{}", story.transcript(None));
 }
 
 #[track_caller]
-fn assert_keeps(story: &Story, properties: Properties) {
+fn assert_keeps(story: &Trace, properties: Properties) {
     assert_eq!(story.harm(properties), None, "{}", story.transcript(None));
 }

@@ -7,14 +7,15 @@ use crate::phrases::phrases;
 use crate::svg::measure;
 
 /// 横と縦の座標。
-pub(crate) type Dot = (i32, i32);
+pub(crate) type Position = (i32, i32);
 
 /// ラベルの 1 行の高さ。
 pub(crate) const LINE: i32 = 16;
 /// 指す点からラベルまでの長さ。最初のものだけは、引き出し線なしで隣に置く。
 const REACHES: [i32; 7] = [7, 16, 26, 38, 54, 74, 100];
 /// 指す点から見たラベルの向き。先のものほど読みやすい。
-const DIRECTIONS: [Dot; 8] = [(1, 0), (0, -1), (1, -1), (-1, -1), (0, 1), (1, 1), (-1, 1), (-1, 0)];
+const DIRECTIONS: [Position; 8] =
+    [(1, 0), (0, -1), (1, -1), (-1, -1), (0, 1), (1, 1), (-1, 1), (-1, 0)];
 /// ほかの線がこれより近い点は、どの線を指しているのか紛らわしい。
 const APART: i32 = 16;
 /// 2 行に折ることの読みにくさ。離す長さと同じ尺度で数える。
@@ -43,7 +44,7 @@ pub(crate) struct Area {
 
 impl Area {
     /// 周りを `margin` だけ広げると、点を含むか。
-    fn has(&self, (x, y): Dot, margin: i32) -> bool {
+    fn has(&self, (x, y): Position, margin: i32) -> bool {
         (self.left - margin..=self.right + margin).contains(&x)
             && (self.top - margin..=self.bottom + margin).contains(&y)
     }
@@ -61,12 +62,12 @@ pub(crate) struct Callout<'a> {
     pub(crate) rows: Vec<&'a str>,
     pub(crate) area: Area,
     /// 引き出し線の両端。指す点の隣に置けたら `None`
-    pub(crate) leader: Option<[Dot; 2]>,
+    pub(crate) leader: Option<[Position; 2]>,
 }
 
 impl<'a> Callout<'a> {
     /// `from` から、向き `(dx, dy)` へ `reach` だけ離して置いたラベル。
-    fn new(rows: &[&'a str], from: Dot, (dx, dy): Dot, reach: i32) -> Callout<'a> {
+    fn new(rows: &[&'a str], from: Position, (dx, dy): Position, reach: i32) -> Callout<'a> {
         let width = rows.iter().map(|row| measure(row)).max().unwrap_or(0) as i32;
         let height = LINE * rows.len() as i32;
         let to = (from.0 + dx * reach, from.1 + dy * reach);
@@ -80,32 +81,32 @@ impl<'a> Callout<'a> {
     }
 
     /// 引き出し線の通る点。引き出し線がなければ空。
-    fn leader_dots(&self) -> Vec<Dot> {
+    fn leader_dots(&self) -> Vec<Position> {
         self.leader.map_or_else(Vec::new, |ends| trace(&ends))
     }
 }
 
 /// ラベルを置いていく紙面。
-pub(crate) struct Sheet {
+pub(crate) struct LabelPlacer {
     room: Area,
     /// 線ごとの、通る点
-    lines: Vec<Vec<Dot>>,
+    lines: Vec<Vec<Position>>,
     /// もう置いた引き出し線の、通る点
-    leaders: Vec<Dot>,
+    leaders: Vec<Position>,
     /// もう置いたラベルの場所
     labels: Vec<Area>,
     /// ラベルで隠してはならない印
-    marks: Vec<Dot>,
+    marks: Vec<Position>,
     /// 紛らわしいところにしか置けなかったラベルの数
     pub(crate) compromises: usize,
 }
 
-impl Sheet {
+impl LabelPlacer {
     /// 折れ線 `lines` と印 `marks` のある紙面。
     /// ラベルは `room` の中に置くが、空きがなければ、はみ出すこともある。
-    pub(crate) fn new(room: Area, lines: &[Vec<Dot>], marks: Vec<Dot>) -> Sheet {
+    pub(crate) fn new(room: Area, lines: &[Vec<Position>], marks: Vec<Position>) -> LabelPlacer {
         let lines = lines.iter().map(|corners| trace(corners)).collect();
-        Sheet { room, lines, leaders: Vec::new(), labels: Vec::new(), marks, compromises: 0 }
+        LabelPlacer { room, lines, leaders: Vec::new(), labels: Vec::new(), marks, compromises: 0 }
     }
 
     /// `index` 番目の線の名前を置く。ほかの線から離れていて、終わりに近いところを指す。
@@ -116,7 +117,7 @@ impl Sheet {
     }
 
     /// `index` 番目の線の上の、指してよい点と、その読みにくさ。
-    fn anchors(&self, index: usize) -> Vec<(Dot, i32)> {
+    fn anchors(&self, index: usize) -> Vec<(Position, i32)> {
         let own = &self.lines[index];
         let mut anchors = Vec::new();
         // 線の終わりから、およそ `ANCHORS` 個の点を等間隔に選ぶ。
@@ -130,7 +131,7 @@ impl Sheet {
         }
 
         // ほかの線と重なっている点は、指しても見分けがつかない。すべてが重なるのでなければ除く。
-        let is_alone = |(dot, _): &(Dot, i32)| {
+        let is_alone = |(dot, _): &(Position, i32)| {
             self.others(Some(index)).all(|other| distance(*dot, other) > PITCH)
         };
         if anchors.iter().any(is_alone) {
@@ -140,7 +141,7 @@ impl Sheet {
     }
 
     /// 点 `dot` の説明を置く。
-    pub(crate) fn name_dot<'a>(&mut self, dot: Dot, words: &'a str) -> Option<Callout<'a>> {
+    pub(crate) fn name_dot<'a>(&mut self, dot: Position, words: &'a str) -> Option<Callout<'a>> {
         self.place(words, &[(dot, 0)], None)
     }
 
@@ -151,7 +152,7 @@ impl Sheet {
     fn place<'a>(
         &mut self,
         words: &'a str,
-        anchors: &[(Dot, i32)],
+        anchors: &[(Position, i32)],
         line: Option<usize>,
     ) -> Option<Callout<'a>> {
         let candidates = candidates(anchors, words);
@@ -172,20 +173,20 @@ impl Sheet {
     }
 
     /// `line` 番目を除く線の、通る点。`None` なら、どの線も除かない。
-    fn others(&self, line: Option<usize>) -> impl Iterator<Item = Dot> {
+    fn others(&self, line: Option<usize>) -> impl Iterator<Item = Position> {
         let others = self.lines.iter().enumerate().filter(move |(index, _)| Some(*index) != line);
         others.flat_map(|(_, dots)| dots.iter().copied())
     }
 
     /// すべての線と引き出し線の、通る点。
-    fn inked(&self) -> impl Iterator<Item = &Dot> {
+    fn inked(&self) -> impl Iterator<Item = &Position> {
         self.lines.iter().flatten().chain(&self.leaders)
     }
 
     /// 紙面に収まり、ラベルが何とも重ならず、引き出し線がほかのラベルを通らないか。
     fn is_free(&self, callout: &Callout<'_>) -> bool {
         let area = &callout.area;
-        let crosses = |dot: &Dot| self.labels.iter().any(|label| label.has(*dot, PITCH));
+        let crosses = |dot: &Position| self.labels.iter().any(|label| label.has(*dot, PITCH));
         self.room.has((area.left, area.top), 0)
             && self.room.has((area.right, area.bottom), 0)
             && !self.labels.iter().any(|label| label.meets(area, FROM_LABEL))
@@ -200,14 +201,14 @@ impl Sheet {
         if callout.leader.is_none() {
             return line.is_none() || !self.others(line).any(|dot| callout.area.has(dot, ADJACENT));
         }
-        let is_crossed = |dot: &Dot| self.inked().any(|other| distance(*dot, *other) < PITCH);
+        let is_crossed = |dot: &Position| self.inked().any(|other| distance(*dot, *other) < PITCH);
         // 引き出し線の根もとの 3 点は、指す線そのものに触れるので、調べない。
         !callout.leader_dots().iter().skip(3).any(is_crossed)
     }
 }
 
 /// 指す点と向き、形、離す長さのすべての組で `words` を置いたラベル。読みやすい順に並ぶ。
-fn candidates<'a>(anchors: &[(Dot, i32)], words: &'a str) -> Vec<Callout<'a>> {
+fn candidates<'a>(anchors: &[(Position, i32)], words: &'a str) -> Vec<Callout<'a>> {
     let shapes = shapes(words);
     let mut ranked = Vec::new();
     for &(dot, cost) in anchors {
@@ -226,12 +227,12 @@ fn candidates<'a>(anchors: &[(Dot, i32)], words: &'a str) -> Vec<Callout<'a>> {
 }
 
 /// 横と縦の隔たりの、大きいほう。
-fn distance(a: Dot, b: Dot) -> i32 {
+fn distance(a: Position, b: Position) -> i32 {
     (a.0 - b.0).abs().max((a.1 - b.1).abs())
 }
 
 /// 折れ線の上に、約 [`PITCH`] ずつ離して並べた点。
-fn trace(corners: &[Dot]) -> Vec<Dot> {
+fn trace(corners: &[Position]) -> Vec<Position> {
     let mut dots = Vec::new();
     for pair in corners.windows(2) {
         let from = pair[0];

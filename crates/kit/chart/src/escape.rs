@@ -36,7 +36,7 @@ pub(crate) fn disturbs(character: char) -> bool {
 /// 人の書いた文字を、エラーメッセージに引ける形にする。
 /// 乱す文字は `\u{1b}` のように書き、長ければ途中で切る。
 #[must_use]
-pub fn harmless(text: &str) -> String {
+pub fn escape_for_display(text: &str) -> String {
     let mut quoted = String::new();
     for (index, character) in text.chars().enumerate() {
         if index == QUOTED {

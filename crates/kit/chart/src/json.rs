@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::escape::{disturbs, harmless};
-use crate::model::{Kind, Lane, Step, Timeline, VERSION};
+use crate::escape::{disturbs, escape_for_display};
+use crate::model::{Lane, LaneKind, Timeline, TimelineStep, VERSION};
 
 /// 時系列として読めなかった理由。
 #[derive(Debug, thiserror::Error)]
@@ -92,8 +92,8 @@ impl Timeline {
     }
 
     /// 手 `number` を、その前の手とレーンに照らして確かめる。
-    fn check_step(&self, number: usize, step: &Step) -> Result<(), String> {
-        let Step { time, words, marks, arrows, effects, changes, .. } = step;
+    fn check_step(&self, number: usize, step: &TimelineStep) -> Result<(), String> {
+        let TimelineStep { time, words, marks, arrows, effects, changes, .. } = step;
         let earlier = &self.steps[..number];
         require(earlier.last().is_none_or(|last| last.time <= *time), "時刻が戻る。")?;
         let is_quiet = words.is_empty() && marks.is_empty() && effects.is_empty();
@@ -135,14 +135,14 @@ impl Timeline {
 
     /// レーン `lane` に、言葉 `label` を置けるかを確かめる。
     fn check_label(&self, lane: &str, label: &str) -> Result<(), String> {
-        require(self.known(lane)?.kind != Kind::Band, "帯には、印も矢印も置けない。")?;
+        require(self.known(lane)?.kind != LaneKind::Band, "帯には、印も矢印も置けない。")?;
         check_printable(label)
     }
 
     /// 名前の指すレーン。なければエラー。
     fn known(&self, name: &str) -> Result<&Lane, String> {
         let known = self.lanes.iter().find(|lane| lane.name == name);
-        known.ok_or_else(|| format!("レーン「{}」はない。", harmless(name)))
+        known.ok_or_else(|| format!("レーン「{}」はない。", escape_for_display(name)))
     }
 }
 
@@ -160,7 +160,7 @@ fn require(holds: bool, rule: &str) -> Result<(), String> {
 /// `text` を、そのまま端末や図に出せるかを確かめる。
 fn check_printable(text: &str) -> Result<(), String> {
     if text.contains(disturbs) {
-        return Err(format!("「{}」に、端末や図を乱す文字がある。", harmless(text)));
+        return Err(format!("「{}」に、端末や図を乱す文字がある。", escape_for_display(text)));
     }
     Ok(())
 }

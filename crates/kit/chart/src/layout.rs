@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::model::{Bar, Impact, Kind, Lane, State, Step, Stop, Timeline, Verdict};
+use crate::model::{Bar, Impact, Lane, LaneKind, State, Stop, Timeline, TimelineStep, Verdict};
 
 /// 区間の描き方。
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -45,7 +45,7 @@ pub struct Span {
 
 /// 1 つの列に置く印。
 #[derive(Clone, Debug, PartialEq)]
-pub struct Point {
+pub struct PlacedMark {
     /// [`Layout::lanes`] の中の位置
     pub lane: usize,
     /// 置く列。手の番号と同じ
@@ -58,7 +58,7 @@ pub struct Point {
 
 /// レーンからレーンへ渡ったもの。
 #[derive(Clone, Debug, PartialEq)]
-pub struct Flight {
+pub struct PlacedArrow {
     /// 送ったレーンの番号
     pub from: usize,
     /// 届いたレーンの番号
@@ -77,7 +77,7 @@ pub struct Flight {
 
 /// 害か保護の印。
 #[derive(Clone, Debug, PartialEq)]
-pub struct Badge {
+pub struct PlacedEffect {
     /// [`Layout::lanes`] の中の位置
     pub lane: usize,
     /// 置く列。手の番号と同じ
@@ -100,13 +100,13 @@ pub struct Layout {
     /// 区間。下に敷くものが先
     pub spans: Vec<Span>,
     /// 印。手の順
-    pub points: Vec<Point>,
+    pub points: Vec<PlacedMark>,
     /// 故障の印。手の順
-    pub faults: Vec<Point>,
+    pub faults: Vec<PlacedMark>,
     /// 渡ったもの。手の順
-    pub flights: Vec<Flight>,
+    pub flights: Vec<PlacedArrow>,
     /// 害と保護。手の順
-    pub badges: Vec<Badge>,
+    pub badges: Vec<PlacedEffect>,
 }
 
 impl Layout {
@@ -151,7 +151,7 @@ impl Layout {
     }
 
     /// その列の害と保護。手の順に並んでいるので、先頭を二分探索で探す。
-    pub(crate) fn badges_at(&self, column: usize) -> impl Iterator<Item = &Badge> {
+    pub(crate) fn badges_at(&self, column: usize) -> impl Iterator<Item = &PlacedEffect> {
         let first = self.badges.partition_point(|badge| badge.step < column);
         self.badges[first..].iter().take_while(move |badge| badge.step == column)
     }
@@ -162,35 +162,36 @@ impl Layout {
     }
 
     /// 受理されて害を起こしたか、拒否されて害にならなかったか。どちらでもなければ `None`。
-    pub(crate) fn impact(&self, flight: &Flight) -> Option<Impact> {
+    pub(crate) fn impact(&self, flight: &PlacedArrow) -> Option<Impact> {
         let impact = match flight.verdict {
             Verdict::Yes => Impact::Harm,
             Verdict::No => Impact::Protection,
             Verdict::Lost | Verdict::Pending => return None,
         };
-        let is_caused = |badge: &Badge| badge.lane == flight.to && badge.impact == impact;
+        let is_caused = |badge: &PlacedEffect| badge.lane == flight.to && badge.impact == impact;
         if self.badges_at(flight.step).any(is_caused) { Some(impact) } else { None }
     }
 
     /// その列に届くもの。
-    pub(crate) fn arriving(&self, column: usize) -> impl Iterator<Item = &Flight> {
+    pub(crate) fn arriving(&self, column: usize) -> impl Iterator<Item = &PlacedArrow> {
         let first = self.flights.partition_point(|flight| flight.step < column);
         self.flights[first..].iter().take_while(move |flight| flight.step == column)
     }
 
     /// 宛先の手前で終わるか。並ぶノードに届かないものは、届くはずだったところに丸を描く。
-    pub(crate) fn is_lost(&self, flight: &Flight) -> bool {
-        !flight.verdict.has_arrived() && self.lanes[flight.to].kind != Kind::Node
+    pub(crate) fn is_lost(&self, flight: &PlacedArrow) -> bool {
+        !flight.verdict.has_arrived() && self.lanes[flight.to].kind != LaneKind::Node
     }
 
     /// 遅れて届いて拒否されたものに、届いた列で添える言葉。ほかの矢印では空。
     /// 拒否されたものは宛先に何も残さないので、何が届いたのかを、送った手の言葉で繰り返す。
-    pub(crate) fn late_words(&self, flight: &Flight) -> String {
+    pub(crate) fn late_words(&self, flight: &PlacedArrow) -> String {
         if flight.verdict != Verdict::No || flight.sent == flight.step {
             return String::new();
         }
-        let is_sending = |point: &&Point| (point.lane, point.step) == (flight.from, flight.sent);
-        let Some(Point { label, .. }) = self.points.iter().find(is_sending) else {
+        let is_sending =
+            |point: &&PlacedMark| (point.lane, point.step) == (flight.from, flight.sent);
+        let Some(PlacedMark { label, .. }) = self.points.iter().find(is_sending) else {
             return String::new();
         };
         match label.chars().last() {
@@ -231,10 +232,10 @@ impl Layout {
             // 停止は、棒が変わっても、理由が同じなら続く。
             stops.turn(at, stop, None, "", true);
             // 添える言葉は、箱ではその中に書き、棒では印として置く。
-            if let (Kind::Store, Some(span)) = (kind, bars.spans.last_mut()) {
+            if let (LaneKind::Store, Some(span)) = (kind, bars.spans.last_mut()) {
                 span.note.clone_from(&state.note);
             } else if !state.note.is_empty() {
-                self.points.push(Point {
+                self.points.push(PlacedMark {
                     lane,
                     step: at,
                     label: state.note.clone(),
@@ -253,9 +254,9 @@ impl Layout {
         for mark in &timeline.steps[number].marks {
             let Some(lane) = self.lane(&mark.lane) else { continue };
             let point =
-                Point { lane, step: number, label: mark.label.clone(), verdict: mark.verdict };
+                PlacedMark { lane, step: number, label: mark.label.clone(), verdict: mark.verdict };
             if mark.is_fault {
-                self.faults.push(Point { label: timeline.fault_words(number, mark), ..point });
+                self.faults.push(PlacedMark { label: timeline.fault_words(number, mark), ..point });
             } else {
                 self.points.push(point);
             }
@@ -263,11 +264,11 @@ impl Layout {
     }
 
     /// 手 `number` の矢印、害と保護を足す。ないレーンを指すものは、描かない。
-    fn add_step(&mut self, number: usize, step: &Step) {
+    fn add_step(&mut self, number: usize, step: &TimelineStep) {
         for arrow in &step.arrows {
             let Some(from) = self.lane(&arrow.from) else { continue };
             let Some(to) = self.lane(&arrow.to) else { continue };
-            self.flights.push(Flight {
+            self.flights.push(PlacedArrow {
                 from,
                 to,
                 sent: arrow.sent,
@@ -282,7 +283,13 @@ impl Layout {
             let Some(lane) = self.lane(&effect.lane) else { continue };
             let erased = effect.erases.and_then(|written| self.value_span(lane, written)).cloned();
             let label = effect.label.clone();
-            self.badges.push(Badge { lane, step: number, impact: effect.impact, label, erased });
+            self.badges.push(PlacedEffect {
+                lane,
+                step: number,
+                impact: effect.impact,
+                label,
+                erased,
+            });
         }
     }
 
@@ -311,19 +318,19 @@ impl Layout {
 /// 図に出すレーンか。一度も敷かれない帯は出さない。
 fn is_shown(timeline: &Timeline, lane: &Lane) -> bool {
     let mut states = timeline.steps.iter().filter_map(|step| step.changes.get(&lane.name));
-    lane.kind != Kind::Band || states.any(|state| state.bar.is_some())
+    lane.kind != LaneKind::Band || states.any(|state| state.bar.is_some())
 }
 
 /// `kind` のレーンの棒 `bar` の、外側の形と、その中の塗り。
-fn shapes(kind: Kind, bar: Option<Bar>) -> (Option<Shape>, Option<Shape>) {
+fn shapes(kind: LaneKind, bar: Option<Bar>) -> (Option<Shape>, Option<Shape>) {
     match (kind, bar) {
-        (Kind::Band, bar) => (bar.map(|_| Shape::Band), None),
-        (Kind::Store, _) => (Some(Shape::Box), None),
+        (LaneKind::Band, bar) => (bar.map(|_| Shape::Band), None),
+        (LaneKind::Store, _) => (Some(Shape::Box), None),
         (_, None) => (None, None),
         (_, Some(Bar::Hollow)) => (Some(Shape::Hollow), None),
         // 枠線を下に敷くので、塗りが途中で終わっても、棒は 1 本のまま続く。
-        (Kind::Actor, Some(Bar::Solid)) => (Some(Shape::Hollow), Some(Shape::Solid)),
-        (Kind::Service | Kind::Node, Some(Bar::Solid)) => (Some(Shape::Solid), None),
+        (LaneKind::Actor, Some(Bar::Solid)) => (Some(Shape::Hollow), Some(Shape::Solid)),
+        (LaneKind::Service | LaneKind::Node, Some(Bar::Solid)) => (Some(Shape::Solid), None),
     }
 }
 

@@ -11,12 +11,12 @@
 //! 記録のし方を決めるのは、使う側である。
 //!
 //! ```
-//! use chart::{Kind, Lane, State, Step, TimeUnit, Timeline};
+//! use chart::{LaneKind, Lane, State, TimelineStep, TimeUnit, Timeline};
 //!
-//! let lamp = Lane::new("灯", Kind::Service).tone(1);
+//! let lamp = Lane::new("灯", LaneKind::Service).tone(1);
 //! let mut timeline = Timeline::new("1 つの灯", TimeUnit::Seconds, vec![lamp]);
 //! timeline.steps[0].change("灯", State::idle("(消灯)"));
-//! let mut on = Step::at(3, "灯がついた。");
+//! let mut on = TimelineStep::at(3, "灯がついた。");
 //! on.change("灯", State::solid("点灯"));
 //! timeline.steps.push(on);
 //!
@@ -45,12 +45,13 @@ mod unit;
 mod vertical;
 
 pub use drawing::Drawing;
-pub use escape::harmless;
+pub use escape::escape_for_display;
 pub use frames::Frame;
 pub use json::ReadError;
-pub use layout::{Badge, Flight, Layout, Point, Shape, Span};
+pub use layout::{Layout, PlacedArrow, PlacedEffect, PlacedMark, Shape, Span};
 pub use model::{
-    Arrow, Bar, Effect, Impact, Kind, Lane, Mark, State, Step, Stop, Timeline, VERSION, Verdict,
+    Arrow, Bar, Effect, Impact, Lane, LaneKind, Mark, State, Stop, Timeline, TimelineStep, VERSION,
+    Verdict,
 };
 pub use pen::Pen;
 pub use phrases::{PHRASE_BREAK, UNITS, mark_phrases, phrases};

@@ -25,7 +25,7 @@ pub struct Timeline {
     /// レーン。上から下へ
     pub lanes: Vec<Lane>,
     /// 手。先頭は手 0
-    pub steps: Vec<Step>,
+    pub steps: Vec<TimelineStep>,
 }
 
 /// レーン。名前は、1 つの時系列の中で 1 つしかない。
@@ -38,7 +38,7 @@ pub struct Lane {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub short: Option<String>,
     /// 棒、箱、帯のどれで様子を示すか
-    pub kind: Kind,
+    pub kind: LaneKind,
     /// 色の番号。1 から [`Lane::TONES`] まで
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tone: Option<u8>,
@@ -47,8 +47,8 @@ pub struct Lane {
 /// レーンの描き方。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Kind {
-    /// [`Kind::Actor`] のレーンすべてに敷く、注意の帯
+pub enum LaneKind {
+    /// [`LaneKind::Actor`] のレーンすべてに敷く、注意の帯
     Band,
     /// 手を打つもの
     Actor,
@@ -63,7 +63,7 @@ pub enum Kind {
 /// 1 手。変わったことだけを書く。書かないレーンと事実は、前の手のまま続く。
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Step {
+pub struct TimelineStep {
     /// 起きた時刻。前の手より小さくならない
     pub time: u64,
     /// 起きたことを述べる文。手 0 では空
@@ -300,7 +300,7 @@ impl Timeline {
             unit,
             outcome: String::new(),
             lanes,
-            steps: vec![Step::default()],
+            steps: vec![TimelineStep::default()],
         }
     }
 
@@ -352,7 +352,7 @@ impl Timeline {
     }
 
     /// `step` の文。時刻があれば、前に添える。
-    pub(crate) fn sentence(&self, step: &Step) -> String {
+    pub(crate) fn sentence(&self, step: &TimelineStep) -> String {
         if !self.is_timed() {
             return step.words.clone();
         }
@@ -362,9 +362,9 @@ impl Timeline {
     /// 手 `number` の故障 `mark` の言葉。終わりのある停止と遅延には、その長さを添える。
     pub(crate) fn fault_words(&self, number: usize, mark: &Mark) -> String {
         let Mark { lane, label, .. } = mark;
-        let stop = |step: &Step| step.changes.get(lane).map(|state| state.stop);
+        let stop = |step: &TimelineStep| step.changes.get(lane).map(|state| state.stop);
         let is_pause = stop(&self.steps[number]) == Some(Some(Stop::Paused));
-        let is_end = |step: &&Step| {
+        let is_end = |step: &&TimelineStep| {
             if is_pause {
                 return stop(step).is_some_and(|it| it != Some(Stop::Paused));
             }
@@ -392,7 +392,7 @@ impl Timeline {
         let marked = step.marks.iter().map(|mark| &mark.lane);
         let names = marked.chain(step.arrows.iter().map(|arrow| &arrow.from));
         let mut lanes = names.filter_map(|name| self.lanes.get(self.lane(name)?));
-        lanes.find(|lane| lane.kind == Kind::Actor)
+        lanes.find(|lane| lane.kind == LaneKind::Actor)
     }
 
     /// 名前の指すレーンの番号。
@@ -408,7 +408,7 @@ impl Lane {
 
     /// 色のないレーン。
     #[must_use]
-    pub fn new(name: &str, kind: Kind) -> Lane {
+    pub fn new(name: &str, kind: LaneKind) -> Lane {
         Lane { name: name.to_owned(), short: None, kind, tone: None }
     }
 
@@ -431,11 +431,11 @@ impl Lane {
     }
 }
 
-impl Step {
+impl TimelineStep {
     /// 時刻と文だけの手。
     #[must_use]
-    pub fn at(time: u64, words: &str) -> Step {
-        Step { time, words: words.to_owned(), ..Step::default() }
+    pub fn at(time: u64, words: &str) -> TimelineStep {
+        TimelineStep { time, words: words.to_owned(), ..TimelineStep::default() }
     }
 
     /// レーンの様子を変える。
@@ -499,7 +499,7 @@ impl State {
 
     /// 前の棒の続きにして、変わったところに言葉を書く。
     #[must_use]
-    pub fn going_on(self, note: &str) -> State {
+    pub fn continued(self, note: &str) -> State {
         State { continues: true, note: note.to_owned(), ..self }
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::model::{Arrow, Effect, Lane, State, Step, Timeline, Verdict};
+use crate::model::{Arrow, Effect, Lane, State, Timeline, TimelineStep, Verdict};
 use crate::unit::TimeUnit;
 
 /// 時系列を書く。毎手、すべてのレーンの様子を渡せば、変わったものだけが残る。
@@ -12,9 +12,9 @@ use crate::unit::TimeUnit;
 pub struct Pen {
     timeline: Timeline,
     /// 書いている手
-    step: Step,
+    step: TimelineStep,
     /// レーンごとの、最後に渡された様子
-    looks: BTreeMap<String, State>,
+    states: BTreeMap<String, State>,
     /// 事実ごとの、最後に渡された値
     facts: BTreeMap<String, String>,
 }
@@ -26,7 +26,12 @@ impl Pen {
         // 手 0 も `end` で足すので、`Timeline::new` が置く手 0 は除く。
         let timeline =
             Timeline { steps: Vec::new(), ..Timeline::new(title, TimeUnit::Logical, lanes) };
-        Pen { timeline, step: Step::default(), looks: BTreeMap::new(), facts: BTreeMap::new() }
+        Pen {
+            timeline,
+            step: TimelineStep::default(),
+            states: BTreeMap::new(),
+            facts: BTreeMap::new(),
+        }
     }
 
     /// 書いている手の番号。
@@ -83,9 +88,9 @@ impl Pen {
     }
 
     /// レーンの今の様子。言葉の同じ棒は、前の棒の続きになる。
-    pub fn look(&mut self, lane: &str, state: State) {
+    pub fn set_state(&mut self, lane: &str, state: State) {
         // 初めて渡されたレーンは、棒も言葉もない様子だったものとして比べる。
-        let before = self.looks.insert(lane.to_owned(), state.clone()).unwrap_or_default();
+        let before = self.states.insert(lane.to_owned(), state.clone()).unwrap_or_default();
         if before == state {
             return;
         }
@@ -114,7 +119,7 @@ impl Pen {
         let step = std::mem::take(&mut self.step);
         // 手の短い言葉には、最初の印の言葉を使う。印がなければ、空にする。
         let action = step.marks.first().map(|it| it.label.clone()).unwrap_or_default();
-        self.timeline.steps.push(Step { time, action, ..step });
+        self.timeline.steps.push(TimelineStep { time, action, ..step });
     }
 
     /// 書き終えた時系列。

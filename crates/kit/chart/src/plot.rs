@@ -1,7 +1,7 @@
 //! 折れ線のグラフ。広いところと狭いところの 2 つの形で描く。
 //! 凡例は置かず、線の名前は線のそばに書く。
 
-use crate::callout::{Area, Callout, Dot, LINE, Sheet};
+use crate::callout::{Area, Callout, LINE, LabelPlacer, Position};
 use crate::drawing::Drawing;
 use crate::svg::{circle, escape, measure, path, text};
 
@@ -130,7 +130,7 @@ impl Painter<'_> {
     }
 
     /// 値の組を、SVG の座標にする。
-    fn dot(&self, (x, y): (f64, f64)) -> Dot {
+    fn dot(&self, (x, y): (f64, f64)) -> Position {
         (self.x(x) as i32, self.y(y) as i32)
     }
 
@@ -156,7 +156,7 @@ impl Painter<'_> {
         // 線を SVG の座標に直す。丸めて同じ位置になった点は、1 つにする。
         let mut lines = Vec::new();
         for (_, points) in &self.plot.lines {
-            let mut corners: Vec<Dot> = points.iter().map(|at| self.dot(*at)).collect();
+            let mut corners: Vec<Position> = points.iter().map(|at| self.dot(*at)).collect();
             corners.dedup();
             lines.push(corners);
         }
@@ -164,7 +164,7 @@ impl Painter<'_> {
         // ラベルが避けるものとして、線と印を紙面に載せる。
         let noted = self.plot.notes.iter().map(|(_, at)| at);
         let marks = self.plot.harms.iter().chain(noted).map(|at| self.dot(*at));
-        let mut sheet = Sheet::new(room, &lines, marks.collect());
+        let mut sheet = LabelPlacer::new(room, &lines, marks.collect());
 
         // 点のない線は描かないが、線の種類の番号は詰めない。
         for (index, corners) in lines.iter().enumerate().filter(|(_, it)| !it.is_empty()) {
@@ -177,7 +177,7 @@ impl Painter<'_> {
     }
 
     /// 点の説明と線の名前を、`sheet` の空いているところに置く。
-    fn draw_labels(&mut self, sheet: &mut Sheet) {
+    fn draw_labels(&mut self, sheet: &mut LabelPlacer) {
         // 点の説明は指す先を選べないので、線の名前より先に場所を取る。
         for (words, at) in &self.plot.notes {
             let class = if self.plot.harms.contains(at) { "gr-note gr-0" } else { "gr-note" };
@@ -214,7 +214,7 @@ fn style(index: usize) -> String {
 }
 
 /// `corners` を順に結ぶ、SVG の `d` 属性。
-fn polyline(corners: &[Dot]) -> String {
+fn polyline(corners: &[Position]) -> String {
     let corners: Vec<String> = corners.iter().map(|(x, y)| format!("{x} {y}")).collect();
     format!("M{}", corners.join("L"))
 }

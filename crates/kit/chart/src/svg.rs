@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 use unicode_width::UnicodeWidthChar;
 
-use crate::layout::{Badge, Flight, Layout, Point};
+use crate::layout::{Layout, PlacedArrow, PlacedEffect, PlacedMark};
 use crate::model::{Impact, Timeline, Verdict};
 
 /// 手の番号の見出し。「手」という用語を知らなくても読める言葉にする。
@@ -46,31 +46,31 @@ pub(crate) enum Align {
 
 /// 矢印の進む向き。
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Heading {
+pub(crate) enum Direction {
     Up,
     Down,
     Left,
     Right,
 }
 
-impl Heading {
+impl Direction {
     /// `(x, y)` から `by` だけ手前の点。
     pub(crate) fn before(self, (x, y): (usize, usize), by: usize) -> (usize, usize) {
         match self {
-            Heading::Up => (x, y + by),
-            Heading::Down => (x, y.saturating_sub(by)),
-            Heading::Left => (x + by, y),
-            Heading::Right => (x.saturating_sub(by), y),
+            Direction::Up => (x, y + by),
+            Direction::Down => (x, y.saturating_sub(by)),
+            Direction::Left => (x + by, y),
+            Direction::Right => (x.saturating_sub(by), y),
         }
     }
 
     /// `tip` を指す矢じり。長さは [`HEAD_LENGTH`] で、根元の幅も同じである。
     pub(crate) fn arrowhead(self, class: &str, tip: (usize, usize)) -> String {
         let sides = match self {
-            Heading::Up => "l-4 8h8z",
-            Heading::Down => "l-4 -8h8z",
-            Heading::Left => "l8 -4v8z",
-            Heading::Right => "l-8 -4v8z",
+            Direction::Up => "l-4 8h8z",
+            Direction::Down => "l-4 -8h8z",
+            Direction::Left => "l8 -4v8z",
+            Direction::Right => "l-8 -4v8z",
         };
         path(class, &format!("M{} {}{sides}", tip.0, tip.1))
     }
@@ -78,8 +78,8 @@ impl Heading {
     /// `(x, y)` を中心にして行く手をふさぐ、長さ 14 の棒。
     fn barrier(self, class: &str, (x, y): (usize, usize)) -> String {
         match self {
-            Heading::Up | Heading::Down => path(class, &format!("M{} {y}h14", x - 7)),
-            Heading::Left | Heading::Right => path(class, &format!("M{x} {}v14", y - 7)),
+            Direction::Up | Direction::Down => path(class, &format!("M{} {y}h14", x - 7)),
+            Direction::Left | Direction::Right => path(class, &format!("M{x} {}v14", y - 7)),
         }
     }
 }
@@ -127,7 +127,7 @@ impl Canvas {
     }
 
     /// 届いた手に描く線。下の絵と紛れないように、地の色で縁を取る。
-    pub(crate) fn line(&mut self, layout: &Layout, flight: &Flight, line: &str) {
+    pub(crate) fn line(&mut self, layout: &Layout, flight: &PlacedArrow, line: &str) {
         let class = match flight.verdict {
             Verdict::Pending => format!("tl-transit{}", tone(layout.lanes[flight.from].tone)),
             _ if layout.is_lost(flight) => "tl-arrow tl-lost".to_owned(),
@@ -141,7 +141,7 @@ impl Canvas {
     pub(crate) fn transit(
         &mut self,
         layout: &Layout,
-        flight: &Flight,
+        flight: &PlacedArrow,
         line: &str,
         at: (usize, usize),
     ) {
@@ -157,8 +157,8 @@ impl Canvas {
     pub(crate) fn head(
         &mut self,
         layout: &Layout,
-        flight: &Flight,
-        heading: Heading,
+        flight: &PlacedArrow,
+        heading: Direction,
         tip: (usize, usize),
     ) {
         let tint = tinted(layout.impact(flight));
@@ -180,8 +180,8 @@ impl Canvas {
     pub(crate) fn round(
         &mut self,
         layout: &Layout,
-        flight: &Flight,
-        heading: Heading,
+        flight: &PlacedArrow,
+        heading: Direction,
         at: (usize, usize),
     ) {
         // まだ届いていないものには判定がないので、丸の代わりに封筒を描く。
@@ -203,14 +203,14 @@ impl Canvas {
     }
 
     /// `badge` の手から見せるもの。
-    pub(crate) fn effect(&mut self, layer: Layer, badge: &Badge, drawn: &str) {
+    pub(crate) fn effect(&mut self, layer: Layer, badge: &PlacedEffect, drawn: &str) {
         self.put(layer, badge.step, &effect(badge.impact, drawn));
     }
 
     /// 害か保護の、記号と、折った言葉 `lines`。左上の角が `(x, y)` で、幅は [`badge_width`] 以上にする。
     pub(crate) fn badge(
         &mut self,
-        badge: &Badge,
+        badge: &PlacedEffect,
         lines: &[String],
         (x, y): (usize, usize),
         width: usize,
@@ -273,7 +273,7 @@ impl Canvas {
 }
 
 /// `(x, y)` を中心にした、送ったレーンの色の封筒。幅は 12、高さは 8 である。
-fn envelope(layout: &Layout, flight: &Flight, (x, y): (usize, usize)) -> String {
+fn envelope(layout: &Layout, flight: &PlacedArrow, (x, y): (usize, usize)) -> String {
     let class = format!("tl-envelope{}", tone(layout.lanes[flight.from].tone));
     path(&class, &format!("M{} {}h12v8h-12v-8l6 5l6 -5", x.saturating_sub(6), y - 4))
 }
@@ -407,7 +407,7 @@ pub(crate) fn signed(verdict: Verdict, label: &str) -> String {
 }
 
 /// 判定の記号を、後ろにつけた、印の言葉。
-pub(crate) fn judged(point: &Point) -> String {
+pub(crate) fn judged(point: &PlacedMark) -> String {
     match point.verdict.map(Verdict::sign) {
         None | Some("") => point.label.clone(),
         Some(sign) => format!("{} {sign}", point.label),

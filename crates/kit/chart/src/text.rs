@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 
 use unicode_width::UnicodeWidthStr;
 
-use crate::layout::{Badge, Layout};
-use crate::model::{Arrow, Impact, Kind, Lane, State, Step, Stop, Timeline, Verdict};
+use crate::layout::{Layout, PlacedEffect};
+use crate::model::{Arrow, Impact, Lane, LaneKind, State, Stop, Timeline, TimelineStep, Verdict};
 
 /// 表の列の幅を決める中身の、いちばん長い桁数。
 const LONGEST: usize = 200;
@@ -134,7 +134,7 @@ impl Timeline {
             let mut words = marks(lane, &self.steps[sent]);
             if sent < number {
                 // 中継するサーバーの印は、送ったものを指すとは限らない。
-                let is_named = lane.kind == Kind::Actor && !words.is_empty();
+                let is_named = lane.kind == LaneKind::Actor && !words.is_empty();
                 let what = if is_named { &format!("「{words}」") } else { "送信" };
                 words = format!("{sent} 手目の{what}");
             }
@@ -186,7 +186,7 @@ fn tag(impact: Impact) -> String {
 }
 
 /// 害か保護。失われた値があれば、それも。
-fn badge_line(badge: &Badge) -> String {
+fn badge_line(badge: &PlacedEffect) -> String {
     let mut line = tag(badge.impact) + &badge.label;
     if let Some(span) = &badge.erased {
         line += &format!("({} 手目の「{}」)", span.from, span.label);
@@ -197,23 +197,23 @@ fn badge_line(badge: &Badge) -> String {
 /// 1 つのレーンの、1 手のあとの様子。`|` は棒のある間、`:` は停止中、`x` は落ちている間である。
 fn cell(lane: &Lane, state: &State) -> String {
     let sign = match (lane.kind, state.stop, state.bar) {
-        (Kind::Band, _, Some(_)) => "!!",
+        (LaneKind::Band, _, Some(_)) => "!!",
         (_, Some(Stop::Paused), _) => ":",
         (_, Some(Stop::Dead), _) => "x",
-        (Kind::Actor, None, Some(_)) => "|",
+        (LaneKind::Actor, None, Some(_)) => "|",
         (_, None, Some(_)) if state.label.is_empty() => "|",
         _ => "",
     };
     match lane.kind {
-        Kind::Band | Kind::Actor => sign.to_owned(),
-        Kind::Service | Kind::Store | Kind::Node => {
+        LaneKind::Band | LaneKind::Actor => sign.to_owned(),
+        LaneKind::Service | LaneKind::Store | LaneKind::Node => {
             format!("{sign} {}", state.label).trim().to_owned()
         }
     }
 }
 
 /// `step` で `lane` についた印の言葉。判定も書く。
-fn marks(lane: &Lane, step: &Step) -> String {
+fn marks(lane: &Lane, step: &TimelineStep) -> String {
     let mut words = Vec::new();
     for mark in step.marks.iter().filter(|mark| mark.lane == lane.name && !mark.is_fault) {
         let verdict = mark.verdict.map_or("", Verdict::word);

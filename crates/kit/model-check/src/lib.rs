@@ -5,7 +5,7 @@
 //! 見つけた手の列を記録したり図にしたりするモデルは、[`Narrate`] も実装する。
 //!
 //! ```
-//! use model_check::{Broken, End, Milestone, Model, Monitor, check};
+//! use model_check::{Violations, StopReason, Milestone, Model, Monitor, check};
 //!
 //! /// 3 リットルと 5 リットルの容器。
 //! struct Jugs;
@@ -61,7 +61,7 @@
 //!
 //!     fn start(&self) {}
 //!
-//!     fn observe(&self, (): &mut (), litres: &u8, broken: &mut Broken) {
+//!     fn observe(&self, (): &mut (), litres: &u8, broken: &mut Violations) {
 //!         if *litres == 4 {
 //!             broken.add(0);
 //!         }
@@ -70,14 +70,14 @@
 //!
 //! // 止めずにすべて調べると、状態は 16 個あり、最短の 6 手で 4 リットルを量れる。
 //! let report = check(&Jugs, &NeverFour, 100, |_| false);
-//! assert_eq!((report.end, report.states), (End::Complete, 16));
+//! assert_eq!((report.end, report.states), (StopReason::Complete, 16));
 //! assert_eq!(report.path(0).map(<[Action]>::len), Some(6));
 //! assert_eq!(report.stalled(), None);
 //!
 //! // 反例が見つかったところや、状態の数の上限でも止められる。
-//! assert_eq!(check(&Jugs, &NeverFour, 100, |broken| broken.has(0)).end, End::Stopped);
-//! assert_eq!(check(&Jugs, &NeverFour, 15, |_| false).end, End::States);
-//! assert_eq!(check(&Jugs, &NeverFour, 16, |_| false).end, End::Complete);
+//! assert_eq!(check(&Jugs, &NeverFour, 100, |broken| broken.has(0)).end, StopReason::Stopped);
+//! assert_eq!(check(&Jugs, &NeverFour, 15, |_| false).end, StopReason::States);
+//! assert_eq!(check(&Jugs, &NeverFour, 16, |_| false).end, StopReason::Complete);
 //! ```
 
 mod model;
@@ -86,7 +86,7 @@ mod report;
 mod search;
 mod seen;
 
-pub use model::{Broken, Milestone, Model, Monitor, judge};
+pub use model::{Milestone, Model, Monitor, Violations, judge};
 pub use narrate::{Narrate, NotEnabled, Transition};
-pub use report::{Edge, End, Graph, Report};
+pub use report::{Edge, Graph, Report, StopReason};
 pub use search::{check, graph};

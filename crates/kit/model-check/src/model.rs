@@ -58,32 +58,32 @@ pub trait Monitor<E> {
     fn start(&self) -> Self::Memory;
 
     /// `event` を聞き、破られた性質を `broken` に加える。
-    fn observe(&self, memory: &mut Self::Memory, event: &E, broken: &mut Broken);
+    fn observe(&self, memory: &mut Self::Memory, event: &E, broken: &mut Violations);
 }
 
 /// 破られた性質の集まり。性質は番号で指し、番号 n を n 番目のビットで表す。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Broken(u32);
+pub struct Violations(u32);
 
-impl Broken {
+impl Violations {
     /// 何も破られていない。
-    pub const NONE: Broken = Broken(0);
+    pub const NONE: Violations = Violations(0);
     /// 見分けられる性質の数。
     pub const CAPACITY: usize = u32::BITS as usize;
 
     /// 番号 `property` の性質が破られた。
     ///
     /// # Panics
-    /// 番号が [`Broken::CAPACITY`] 以上のとき。
+    /// 番号が [`Violations::CAPACITY`] 以上のとき。
     pub fn add(&mut self, property: usize) {
-        assert!(property < Broken::CAPACITY, "性質の番号 {property} は大きすぎる");
+        assert!(property < Violations::CAPACITY, "性質の番号 {property} は大きすぎる");
         self.0 |= 1 << property;
     }
 
     /// 番号 `property` の性質が破られたか。
     #[must_use]
     pub fn has(self, property: usize) -> bool {
-        property < Broken::CAPACITY && self.0 & (1 << property) != 0
+        property < Violations::CAPACITY && self.0 & (1 << property) != 0
     }
 
     /// 何も破られていないか。
@@ -94,20 +94,20 @@ impl Broken {
 
     /// どちらかで破られた性質(和集合)。
     #[must_use]
-    pub fn and(self, other: Broken) -> Broken {
-        Broken(self.0 | other.0)
+    pub fn and(self, other: Violations) -> Violations {
+        Violations(self.0 | other.0)
     }
 
     /// `other` にもあるもの(積集合)。
     #[must_use]
-    pub fn within(self, other: Broken) -> Broken {
-        Broken(self.0 & other.0)
+    pub fn within(self, other: Violations) -> Violations {
+        Violations(self.0 & other.0)
     }
 
     /// `other` にあるものを除いたもの(差集合)。
     #[must_use]
-    pub fn without(self, other: Broken) -> Broken {
-        Broken(self.0 & !other.0)
+    pub fn without(self, other: Violations) -> Violations {
+        Violations(self.0 & !other.0)
     }
 
     /// 破られた性質の番号。小さい順。
@@ -125,9 +125,9 @@ impl Broken {
     }
 }
 
-impl FromIterator<usize> for Broken {
-    fn from_iter<I: IntoIterator<Item = usize>>(properties: I) -> Broken {
-        let mut broken = Broken::NONE;
+impl FromIterator<usize> for Violations {
+    fn from_iter<I: IntoIterator<Item = usize>>(properties: I) -> Violations {
+        let mut broken = Violations::NONE;
         for property in properties {
             broken.add(property);
         }
@@ -140,10 +140,10 @@ impl FromIterator<usize> for Broken {
 /// 性質ごとに、初めて破った出来事の添字と、性質の番号の組を返す。破られた順に並ぶ。
 pub fn judge<E, M: Monitor<E>>(monitor: &M, history: &[E]) -> Vec<(usize, usize)> {
     let mut memory = monitor.start();
-    let mut known = Broken::NONE;
+    let mut known = Violations::NONE;
     let mut found = Vec::new();
     for (at, event) in history.iter().enumerate() {
-        let mut broken = Broken::NONE;
+        let mut broken = Violations::NONE;
         monitor.observe(&mut memory, event, &mut broken);
         found.extend(broken.without(known).iter().map(|property| (at, property)));
         known = known.and(broken);
@@ -155,7 +155,7 @@ pub fn judge<E, M: Monitor<E>>(monitor: &M, history: &[E]) -> Vec<(usize, usize)
 mod tests {
     use super::*;
 
-    fn broken(properties: &[usize]) -> Broken {
+    fn broken(properties: &[usize]) -> Violations {
         properties.iter().copied().collect()
     }
 
@@ -169,6 +169,6 @@ mod tests {
         assert_eq!(one.within(other), broken(&[3]));
         assert_eq!(one.without(other), broken(&[0]));
         assert_eq!(one.and(other).iter().collect::<Vec<_>>(), [0, 3, 31]);
-        assert!(Broken::NONE.is_empty() && !one.is_empty() && broken(&[]).is_empty());
+        assert!(Violations::NONE.is_empty() && !one.is_empty() && broken(&[]).is_empty());
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 /// 探索が終わった理由。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum StopReason {
     /// すべて調べた
     Complete,
     /// 探していた性質が破れたので、止めた
@@ -17,7 +17,7 @@ pub enum End {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Report<A> {
     /// 終わり方
-    pub end: End,
+    pub end: StopReason,
     /// 見た、違う状態の数。初めの状態も数える
     pub states: usize,
     /// 試した手の数
@@ -38,7 +38,7 @@ impl<A> Report<A> {
     }
 
     /// 調べたどの順序でも済まなかった処理。反例がないことが「守る」を意味するのは、
-    /// これが `None` で、終わり方が [`End::Complete`] のときだけである。
+    /// これが `None` で、終わり方が [`StopReason::Complete`] のときだけである。
     #[must_use]
     pub fn stalled(&self) -> Option<&'static str> {
         if self.witnesses.is_empty() {
@@ -63,7 +63,7 @@ pub struct Edge<A> {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Graph<S, A> {
     /// 終わり方。上限に達したなら、後ろのほうの状態からは、手を試していない
-    pub end: End,
+    pub end: StopReason,
     /// 見つけた順の状態
     pub states: Vec<S>,
     /// 手。状態を変えないものも含む

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, HashMap, VecDeque};
 
-use crate::model::{Broken, Milestone, Model, Monitor};
-use crate::report::{Edge, End, Graph, Report};
+use crate::model::{Milestone, Model, Monitor, Violations};
+use crate::report::{Edge, Graph, Report, StopReason};
 use crate::seen::Seen;
 
 /// `model` を、`monitor` に見張らせて、`limit` 個の状態まで調べる。
@@ -14,7 +14,7 @@ pub fn check<M: Model, W: Monitor<M::Event>>(
     model: &M,
     monitor: &W,
     limit: usize,
-    is_enough: impl Fn(Broken) -> bool,
+    is_enough: impl Fn(Violations) -> bool,
 ) -> Report<M::Action> {
     let mut search = Search {
         model,
@@ -22,11 +22,11 @@ pub fn check<M: Model, W: Monitor<M::Event>>(
         seen: Seen::default(),
         origins: Vec::new(),
         waiting: VecDeque::new(),
-        broken: Broken::NONE,
+        broken: Violations::NONE,
         has_witnesses: false,
         // `end` は仮の値で、探索を終えてから書き直す。
         report: Report {
-            end: End::Complete,
+            end: StopReason::Complete,
             states: 0,
             steps: 0,
             depth: 0,
@@ -46,16 +46,16 @@ struct Search<'a, M: Model, W: Monitor<M::Event>> {
     /// 状態ごとの、1 つ前の状態の番号と、そこからの手。見つけた順で、初めの状態では `None`
     origins: Vec<Option<(usize, M::Action)>>,
     /// まだ手を試していない状態
-    waiting: VecDeque<Waiting<M::State, W::Memory>>,
+    waiting: VecDeque<QueuedState<M::State, W::Memory>>,
     /// ここまでに破られた性質
-    broken: Broken,
+    broken: Violations,
     /// どの処理にも、それが済む順序が見つかったか
     has_witnesses: bool,
     report: Report<M::Action>,
 }
 
 /// 手を試す順番を待っている状態。
-struct Waiting<State, Memory> {
+struct QueuedState<State, Memory> {
     /// 状態と、見張りの覚えていること。
     /// 箱に入れないと、待ち行列が伸びるたびに、その大きさの倍を確保する。
     node: Box<(State, Memory)>,
@@ -69,14 +69,14 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
     /// 待ち行列の状態を順に取り出して手を試し、探索が終わった理由を返す。
     ///
     /// `is_enough` は `dyn` で受ける。型引数にすると、渡す関数ごとに探索がコンパイルされる。
-    fn run(&mut self, limit: usize, is_enough: &dyn Fn(Broken) -> bool) -> End {
+    fn run(&mut self, limit: usize, is_enough: &dyn Fn(Violations) -> bool) -> StopReason {
         let first = (self.model.start(), self.monitor.start());
         self.seen.insert(&first);
         self.add(first, None, 0);
 
         // 手の一覧は、状態ごとに確保し直さないよう、`drain` で空にして使い回す。
         let mut actions = Vec::new();
-        while let Some(Waiting { node, number, depth }) = self.waiting.pop_front() {
+        while let Some(QueuedState { node, number, depth }) = self.waiting.pop_front() {
             self.report.depth = depth;
             let (state, _) = &*node;
             self.model.actions(state, &mut actions);
@@ -97,15 +97,15 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
                 }
                 // 新しい状態が上限からあふれたときだけ止める。ちょうど収まれば、最後まで調べる。
                 if self.report.states == limit {
-                    return End::States;
+                    return StopReason::States;
                 }
                 self.add(next, Some((number, action)), depth + 1);
             }
             if is_enough(self.broken) {
-                return End::Stopped;
+                return StopReason::Stopped;
             }
         }
-        End::Complete
+        StopReason::Complete
     }
 
     /// 初めて見る状態に番号をつけて、待ち行列に入れる。
@@ -117,7 +117,7 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
     ) {
         // `states` と `origins` はここでだけ増えるので、番号は `origins` の添字と一致する。
         let number = self.report.states;
-        self.waiting.push_back(Waiting { node: Box::new(node), number, depth });
+        self.waiting.push_back(QueuedState { node: Box::new(node), number, depth });
         self.origins.push(origin);
         self.report.states += 1;
     }
@@ -128,11 +128,11 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
         (state, memory): &mut (M::State, W::Memory),
         action: M::Action,
         events: &mut Vec<M::Event>,
-    ) -> Option<Broken> {
+    ) -> Option<Violations> {
         if !self.model.step(state, action, events) {
             return None;
         }
-        let mut broken = Broken::NONE;
+        let mut broken = Violations::NONE;
         for event in events {
             self.monitor.observe(memory, event, &mut broken);
         }
@@ -141,7 +141,7 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
 
     /// 状態 `from` で試した手 `action` で、初めて破れた性質の反例を記録する。
     /// 近い順に調べるので、性質を初めて破った手の列が、いちばん短い。
-    fn record(&mut self, broken: Broken, from: usize, action: M::Action) {
+    fn record(&mut self, broken: Violations, from: usize, action: M::Action) {
         for property in broken.without(self.broken).iter() {
             let path = self.path(from, action);
             self.report.counterexamples.insert(property, path);
@@ -178,7 +178,8 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
 /// すべての状態と、その間の手。状態をそのまま持つので、小さなモデルに使う。
 /// 状態が `limit` 個を超えたら、そこで止める。
 pub fn graph<M: Model>(model: &M, limit: usize) -> Graph<M::State, M::Action> {
-    let mut graph = Graph { end: End::Complete, states: vec![model.start()], edges: Vec::new() };
+    let mut graph =
+        Graph { end: StopReason::Complete, states: vec![model.start()], edges: Vec::new() };
     // 状態から、`states` の添字を引く表
     let mut numbers = HashMap::from([(model.start(), 0)]);
     let mut actions = Vec::new();
@@ -194,7 +195,7 @@ pub fn graph<M: Model>(model: &M, limit: usize) -> Graph<M::State, M::Action> {
             // 初めて見る状態には、次の番号がつく。
             let to = *numbers.entry(next.clone()).or_insert(graph.states.len());
             if to == limit {
-                return Graph { end: End::States, ..graph };
+                return Graph { end: StopReason::States, ..graph };
             }
             if to == graph.states.len() {
                 graph.states.push(next);

@@ -14,7 +14,7 @@ use rustc_hash::FxBuildHasher;
 pub(crate) struct Seen {
     states: HashSet<Box<[u8]>, FxBuildHasher>,
     /// いま調べている状態の列。確保し直さないように、使い回す
-    written: Written,
+    written: HashInput,
 }
 
 impl Seen {
@@ -40,9 +40,9 @@ impl Seen {
 
 /// `Hash` が書き出した値の列。
 #[derive(Default)]
-struct Written(Vec<u8>);
+struct HashInput(Vec<u8>);
 
-impl Hasher for Written {
+impl Hasher for HashInput {
     fn write(&mut self, bytes: &[u8]) {
         self.0.extend_from_slice(bytes);
     }

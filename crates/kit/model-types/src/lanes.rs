@@ -1,6 +1,6 @@
 //! 自分で図を描く章が共有する、レーンと帯。
 
-use chart::{Kind, Lane, Pen, State};
+use chart::{Lane, LaneKind, Pen, State};
 
 use crate::types::{Client, Clients};
 
@@ -15,7 +15,7 @@ impl Client {
     /// このクライアントのレーン。
     #[must_use]
     pub fn lane(self) -> Lane {
-        Lane::new(&self.to_string(), Kind::Actor).tone(self as u8 + 1)
+        Lane::new(&self.to_string(), LaneKind::Actor).tone(self as u8 + 1)
     }
 }
 
@@ -23,7 +23,7 @@ impl Client {
 #[must_use]
 pub fn rival_lanes() -> Vec<Lane> {
     vec![
-        Lane::new(DOUBLE_ACQUISITION, Kind::Band).short("二重"),
+        Lane::new(DOUBLE_ACQUISITION, LaneKind::Band).short("二重"),
         Client::A.lane(),
         Client::B.lane(),
     ]
@@ -31,7 +31,7 @@ pub fn rival_lanes() -> Vec<Lane> {
 
 /// 持っているつもりのクライアントを、帯と、事実「つもり」に書く。
 pub fn show_believers(pen: &mut Pen, believers: Clients) {
-    pen.look(
+    pen.set_state(
         DOUBLE_ACQUISITION,
         if believers.is_many() { State::solid("") } else { State::default() },
     );

@@ -1,6 +1,6 @@
 //! 出来事を順に受け取り、破られた性質を報告するモニター。
 
-use model_check::{Broken, Monitor};
+use model_check::{Monitor, Violations};
 
 use crate::event::{Event, ObservedEvent};
 use crate::property::Property;
@@ -10,7 +10,7 @@ use crate::types::{Client, Token};
 #[derive(Clone, Copy, Debug)]
 pub struct PropertyMonitor {
     /// 判定する性質
-    pub asked: Broken,
+    pub asked: Violations,
 }
 
 /// 起きたことのうち、先の判定に要るもの。探索では、これも状態の一部になる。
@@ -41,7 +41,12 @@ impl Monitor<ObservedEvent> for PropertyMonitor {
         Default::default()
     }
 
-    fn observe(&self, memory: &mut MonitorMemory, observed: &ObservedEvent, broken: &mut Broken) {
+    fn observe(
+        &self,
+        memory: &mut MonitorMemory,
+        observed: &ObservedEvent,
+        broken: &mut Violations,
+    ) {
         let found = memory.observe(observed);
         // 問わない性質のために覚えると、探索の状態が増える。
         if self.asked.has(Property::NewestServed as usize) {
@@ -54,9 +59,9 @@ impl Monitor<ObservedEvent> for PropertyMonitor {
 
 impl MonitorMemory {
     /// `observed` を覚え、それが破った性質を返す。
-    fn observe(&mut self, observed: &ObservedEvent) -> Broken {
+    fn observe(&mut self, observed: &ObservedEvent) -> Violations {
         let ObservedEvent { event, grant, valid } = *observed;
-        let mut found = Broken::NONE;
+        let mut found = Violations::NONE;
         if valid.is_many() {
             found.add(Property::OneValid as usize);
         }

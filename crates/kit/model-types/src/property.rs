@@ -1,6 +1,6 @@
 //! 性質の名前と集まり。
 
-use model_check::Broken;
+use model_check::Violations;
 
 /// 確かめる性質。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -31,9 +31,9 @@ impl Property {
     }
 }
 
-/// [`Property`] の宣言の順を、[`Broken`] の中の番号にする。
-impl FromIterator<Property> for Broken {
-    fn from_iter<I: IntoIterator<Item = Property>>(properties: I) -> Broken {
+/// [`Property`] の宣言の順を、[`Violations`] の中の番号にする。
+impl FromIterator<Property> for Violations {
+    fn from_iter<I: IntoIterator<Item = Property>>(properties: I) -> Violations {
         properties.into_iter().map(|property| property as usize).collect()
     }
 }

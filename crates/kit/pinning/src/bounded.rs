@@ -1,7 +1,7 @@
 //! テストの中の探索。状態の数に上限があり、反例がなくても、処理が進まなければ安全とは言わない。
 
 use chart::{Impact, Status, Table, grouped};
-use model_check::{Broken, End, Monitor, Narrate, Report, check};
+use model_check::{Monitor, Narrate, Report, StopReason, Violations, check};
 use snapshot_format::Provenance;
 
 use crate::figure::Figure;
@@ -27,7 +27,7 @@ pub fn explore<M: Narrate>(
     name: &str,
     model: &M,
     monitor: &impl Monitor<M::Event>,
-    is_enough: impl Fn(Broken) -> bool,
+    is_enough: impl Fn(Violations) -> bool,
 ) -> Result<Report<M::Action>, SearchError> {
     concluded(name, model, check(model, monitor, limit(), is_enough))
 }
@@ -38,7 +38,7 @@ pub(crate) fn concluded<M: Narrate>(
     model: &M,
     report: Report<M::Action>,
 ) -> Result<Report<M::Action>, SearchError> {
-    if report.end != End::States {
+    if report.end != StopReason::States {
         return Ok(report);
     }
     let mut found = format!("調べ終えたのは、{} 手までの順序である。", report.depth);
@@ -69,7 +69,7 @@ pub(crate) fn concluded<M: Narrate>(
 }
 
 /// 探した事故が見つからなかった探索。結果を述べるセルと図は、これから作る。
-pub trait Unbroken {
+pub trait NoCounterexample {
     /// 調べた状態の数。
     fn states(&self) -> usize;
 
@@ -83,19 +83,23 @@ pub trait Unbroken {
     }
 }
 
-impl<A> Unbroken for Report<A> {
+impl<A> NoCounterexample for Report<A> {
     fn states(&self) -> usize {
         self.states
     }
 
     fn doubt(&self) -> Option<&str> {
-        if self.end == End::Complete { self.stalled() } else { Some("調べ終えていない") }
+        if self.end == StopReason::Complete {
+            self.stalled()
+        } else {
+            Some("調べ終えていない")
+        }
     }
 }
 
 impl Figure {
     /// 反例を描くはずだった図。設定や規則を変えて反例がなくなったことを、差分に見せる。
-    pub fn unbroken(name: &str, search: &impl Unbroken) -> Figure {
+    pub fn unbroken(name: &str, search: &impl NoCounterexample) -> Figure {
         let states = grouped(search.states());
         let outcome = match search.doubt() {
             Some(doubt) => format!("結末: ✗ {states} 状態に反例はないが、{doubt}"),

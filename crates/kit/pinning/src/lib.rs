@@ -20,13 +20,13 @@ mod search_records;
 mod searches;
 mod sources;
 
-pub use bounded::{SMALL_SEARCH, Unbroken, explore};
+pub use bounded::{NoCounterexample, SMALL_SEARCH, explore};
 pub use error::ChapterError;
 pub use figure::{Figure, enclosing_function, harmful_steps};
 pub use model_run::ModelRun;
 pub use progress::{Judged, Progress};
 pub use run_table::{RunCell, RunTable};
-pub use search::{Rerun, Search, SearchError};
+pub use search::{RerunPolicy, Search, SearchError};
 pub use search_records::{SearchRecord, SearchRecords};
 pub use searches::Searches;
 pub use snapshot_format::{Provenance, lines};
@@ -76,23 +76,23 @@ pub fn read<T: for<'de> Deserialize<'de>>(
 ///
 /// # Errors
 /// データが違うとき、読み書きできないとき。
-pub fn pin(crate_folder: &str, name: &str, now: &str) -> Result<(), Stale> {
+pub fn pin(crate_folder: &str, name: &str, now: &str) -> Result<(), PinError> {
     let path = Path::new(crate_folder).join(name);
-    let failed = |error| Stale::Io(path.display().to_string(), error);
+    let failed = |error| PinError::Io(path.display().to_string(), error);
     if is_updating() {
         std::fs::write(&path, now).map_err(failed)?;
     }
     let saved = std::fs::read_to_string(&path).map_err(failed)?;
     // Windows の Git は、改行を CRLF にして取り出すことがある。
     if saved.replace('\r', "") != now {
-        return Err(Stale::Different(path.display().to_string()));
+        return Err(PinError::Different(path.display().to_string()));
     }
     Ok(())
 }
 
 /// 固定したデータが、今の結果と合わない理由。
 #[derive(Debug, thiserror::Error)]
-pub enum Stale {
+pub enum PinError {
     /// 読み書きできない
     #[error("{0} を読み書きできない")]
     Io(String, #[source] std::io::Error),

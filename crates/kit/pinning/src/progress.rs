@@ -2,7 +2,7 @@
 //!
 //! 自分でシミュレーションを書く章は、図を [`Judged::new`] に通してから、結末とセルにする。
 
-use chart::{Effect, Impact, Status, Step, Timeline};
+use chart::{Effect, Impact, Status, Timeline, TimelineStep};
 
 use crate::run_table::RunCell;
 
@@ -73,7 +73,7 @@ impl Judged {
             _ => return Judged { timeline, stall: None },
         };
         let stall = progress.label().map(str::to_owned);
-        let mut step = Step::at(timeline.steps.last().map_or(0, |it| it.time), words);
+        let mut step = TimelineStep::at(timeline.steps.last().map_or(0, |it| it.time), words);
         let marked = timeline.lanes.last().zip(progress.label());
         step.effects.extend(marked.map(|(lane, label)| Effect::harm(&lane.name, label)));
         timeline.steps.push(step);

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use model_check::{Broken, End, Monitor, Narrate, Report, Transition, check};
+use model_check::{Monitor, Narrate, Report, StopReason, Transition, Violations, check};
 
 use crate::bounded::{LARGEST_SEARCH, SMALL_SEARCH, concluded, limit};
-use crate::search_records::{Basis, SearchRecord, SearchRecords, Summary};
+use crate::search_records::{Assumptions, SearchRecord, SearchRecords, Summary};
 
 /// 大きい探索をいつやり直すか。小さい探索は、どの場合にもやり直す。
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Rerun {
+pub enum RerunPolicy {
     /// やり直さず、記録が古ければエラーにする。規則を壊して試す読者を、何分も待たせないためである
     SmallOnly,
     /// 記録が古いときだけやり直す(`INSTA_UPDATE=always`)
@@ -103,13 +103,13 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     /// 結果が `record` だった大きい探索の、今の前提。
     ///
     /// 前提は、狭めたモデルの結果である。記録したときと同じかを、あとで比べる。
-    fn basis(&self, record: &SearchRecord) -> Result<Basis, SearchError> {
+    fn basis(&self, record: &SearchRecord) -> Result<Assumptions, SearchError> {
         let too_large = || SearchError::TooLarge(self.name.clone());
         let models = self.smaller.as_ref().ok_or_else(too_large)?;
 
         // 打ち切った探索は、反例を実行し直せば確かめられるので、狭めたモデルは要らない。
         if record.is_broken() {
-            return Ok(Basis { smaller: Vec::new() });
+            return Ok(Assumptions { smaller: Vec::new() });
         }
 
         // 「守る」という結果は実行し直しても確かめられないので、狭めたモデルの結果を控える。
@@ -119,14 +119,14 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         let mut smaller = Vec::new();
         for model in models {
             let report = self.explore(model, SMALL_SEARCH);
-            if report.end == End::States {
+            if report.end == StopReason::States {
                 return Err(too_large());
             }
             let paths = report.counterexamples.iter();
             let shortest = paths.map(|(property, path)| (*property, path.len())).collect();
             smaller.push(Summary { states: report.states, transitions: report.steps, shortest });
         }
-        Ok(Basis { smaller })
+        Ok(Assumptions { smaller })
     }
 
     /// `keys` の手を、今のモデルで実行する。選べない手があれば空になる。
@@ -138,7 +138,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     fn breaks(&self, property: usize, keys: &[String]) -> bool {
         // 出来事を 1 手ずつモニターに渡し、初めて破れた手が最後の手かを調べる。
         let mut memory = self.monitor.start();
-        let mut broken = Broken::NONE;
+        let mut broken = Violations::NONE;
         for (count, step) in (1..).zip(self.replay(keys)) {
             for event in &step.events {
                 self.monitor.observe(&mut memory, event, &mut broken);
@@ -195,8 +195,8 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
     }
 
     /// 探索して、新しい記録を作る。
-    fn run(&self, rerun: Rerun) -> Result<SearchRecord, SearchError> {
-        let limit = if rerun == Rerun::SmallOnly { limit() } else { LARGEST_SEARCH };
+    fn run(&self, rerun: RerunPolicy) -> Result<SearchRecord, SearchError> {
+        let limit = if rerun == RerunPolicy::SmallOnly { limit() } else { LARGEST_SEARCH };
         let report = concluded(&self.name, &self.model, self.explore(&self.model, limit))?;
         let mut record = self.record(&report)?;
         // 大きい探索には、次に記録を信じてよいかを判定するための前提を添える。
@@ -256,7 +256,7 @@ pub(crate) trait AnySearch {
     fn refresh(
         &self,
         known: Option<&SearchRecord>,
-        rerun: Rerun,
+        rerun: RerunPolicy,
     ) -> Result<SearchRecord, SearchError>;
 }
 
@@ -268,17 +268,17 @@ impl<M: Narrate, W: Monitor<M::Event>> AnySearch for Search<M, W> {
     fn refresh(
         &self,
         known: Option<&SearchRecord>,
-        rerun: Rerun,
+        rerun: RerunPolicy,
     ) -> Result<SearchRecord, SearchError> {
         // 大きい探索の記録は、古くなければ、探索し直さずに使う。
-        if rerun != Rerun::All
+        if rerun != RerunPolicy::All
             && let Some(known) = known
             && known.states > SMALL_SEARCH
         {
             if self.is_current(known) {
                 return Ok(known.clone());
             }
-            if rerun == Rerun::SmallOnly {
+            if rerun == RerunPolicy::SmallOnly {
                 self.show_accident();
                 return Err(SearchError::Changed(self.name.clone()));
             }

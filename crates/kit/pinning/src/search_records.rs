@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use model_check::Narrate;
 use serde::{Deserialize, Serialize};
 
-use crate::bounded::Unbroken;
+use crate::bounded::NoCounterexample;
 use crate::error::ChapterError;
 
 /// 1 つの章の、すべての探索の記録。
@@ -39,13 +39,13 @@ pub struct SearchRecord {
     pub(crate) stalled: Option<String>,
     /// 大きい探索にだけある
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) basis: Option<Basis>,
+    pub(crate) basis: Option<Assumptions>,
 }
 
 /// 大きい探索を記録したときの前提。今の前提と違えば、その記録は古い。
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Basis {
+pub(crate) struct Assumptions {
     /// 「守る」という結果を含む探索にだけある
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) smaller: Vec<Summary>,
@@ -63,7 +63,7 @@ pub(crate) struct Summary {
     pub(crate) shortest: BTreeMap<usize, usize>,
 }
 
-impl Unbroken for SearchRecord {
+impl NoCounterexample for SearchRecord {
     fn states(&self) -> usize {
         self.states
     }
@@ -74,7 +74,7 @@ impl Unbroken for SearchRecord {
 }
 
 impl SearchRecord {
-    /// 性質が破られたか。破られていなくても、安全かどうかは [`Unbroken`] で述べる。
+    /// 性質が破られたか。破られていなくても、安全かどうかは [`NoCounterexample`] で述べる。
     #[must_use]
     pub fn is_broken(&self) -> bool {
         !self.counterexamples.is_empty()

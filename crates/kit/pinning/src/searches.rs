@@ -4,9 +4,9 @@ use std::path::Path;
 
 use model_check::{Monitor, Narrate};
 
-use crate::search::{AnySearch, Rerun, Search, SearchError};
+use crate::search::{AnySearch, RerunPolicy, Search, SearchError};
 use crate::search_records::SearchRecords;
-use crate::{Stale, is_updating, lines, pin};
+use crate::{PinError, is_updating, lines, pin};
 
 /// 章のクレートの中の、記録の場所。
 const FILE: &str = "explored/searches.json";
@@ -17,9 +17,9 @@ const FILE: &str = "explored/searches.json";
 /// ロックで、二重取得を探す。
 ///
 /// ```
-/// use chart::{Kind, Lane, Pen, Timeline};
+/// use chart::{LaneKind, Lane, Pen, Timeline};
 /// use pinning::{Figure, Provenance, Search, SearchRecords};
-/// use model_check::{Broken, Milestone, Model, Monitor, Narrate, NotEnabled};
+/// use model_check::{Violations, Milestone, Model, Monitor, Narrate, NotEnabled};
 ///
 /// const NAMES: [&str; 2] = ["A", "B"];
 /// const VERBS: [&str; 2] = ["確認", "取得"];
@@ -61,7 +61,7 @@ const FILE: &str = "explored/searches.json";
 ///
 ///     fn start(&self) {}
 ///
-///     fn observe(&self, (): &mut (), holders: &usize, broken: &mut Broken) {
+///     fn observe(&self, (): &mut (), holders: &usize, broken: &mut Violations) {
 ///         if *holders > 1 {
 ///             broken.add(0);
 ///         }
@@ -75,7 +75,7 @@ const FILE: &str = "explored/searches.json";
 ///     }
 ///
 ///     fn draw(&self, title: &str, actions: &[usize]) -> Result<Timeline, NotEnabled> {
-///         let mut pen = Pen::new(title, NAMES.map(|name| Lane::new(name, Kind::Actor)).into());
+///         let mut pen = Pen::new(title, NAMES.map(|name| Lane::new(name, LaneKind::Actor)).into());
 ///         pen.end(0);
 ///         for step in self.replay(actions)? {
 ///             let who = NAMES[step.action];
@@ -90,7 +90,7 @@ const FILE: &str = "explored/searches.json";
 /// // 4. 図のテスト(tests/figures.rs)が探索する。大きい探索の記録のしかたは、第 13 章にならう。
 /// let search = Search::new("check-then-set clients=2", CheckThenSet, OneHolder);
 /// let record = search.result(&SearchRecords::default())?;
-/// // 反例がないときのセルは `Unbroken::cell` で、図は `Figure::unbroken` で作る。
+/// // 反例がないときのセルは `NoCounterexample::cell` で、図は `Figure::unbroken` で作る。
 /// assert_eq!(record.counterexamples[&0], ["next-A", "next-B", "next-A", "next-B"]);
 ///
 /// let actions = record.counterexample(&CheckThenSet)?;
@@ -122,7 +122,7 @@ impl Searches {
     pub fn refresh(
         &self,
         known: &SearchRecords,
-        rerun: Rerun,
+        rerun: RerunPolicy,
     ) -> Result<SearchRecords, SearchError> {
         let mut now = SearchRecords::default();
         for search in &self.0 {
@@ -141,21 +141,24 @@ impl Searches {
     ///
     /// # Errors
     /// 記録が古いとき、探索できないとき、ファイルを読み書きできないとき。
-    pub fn pin(&self, crate_folder: &str) -> Result<(), Stale> {
-        self.pin_with(crate_folder, if is_updating() { Rerun::Stale } else { Rerun::SmallOnly })
+    pub fn pin(&self, crate_folder: &str) -> Result<(), PinError> {
+        self.pin_with(
+            crate_folder,
+            if is_updating() { RerunPolicy::Stale } else { RerunPolicy::SmallOnly },
+        )
     }
 
     /// 大きい探索もすべてやり直す [`Searches::pin`]。それのある章が `weekly_` のテストで呼ぶ。
     ///
     /// # Errors
     /// [`Searches::pin`] と同じ。
-    pub fn pin_afresh(&self, crate_folder: &str) -> Result<(), Stale> {
-        self.pin_with(crate_folder, Rerun::All)
+    pub fn pin_afresh(&self, crate_folder: &str) -> Result<(), PinError> {
+        self.pin_with(crate_folder, RerunPolicy::All)
     }
 
-    fn pin_with(&self, crate_folder: &str, rerun: Rerun) -> Result<(), Stale> {
+    fn pin_with(&self, crate_folder: &str, rerun: RerunPolicy) -> Result<(), PinError> {
         let path = Path::new(crate_folder).join(FILE);
-        let io_error = |error| Stale::Io(path.display().to_string(), error);
+        let io_error = |error| PinError::Io(path.display().to_string(), error);
         let saved = std::fs::read_to_string(&path).map_err(io_error)?;
         // マージの衝突などで読めなくなった記録も、作り直せるようにする。
         let known: SearchRecords = serde_json::from_str(&saved).unwrap_or_default();

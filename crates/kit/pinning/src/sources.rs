@@ -7,7 +7,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::{Stale, is_updating};
+use crate::{PinError, is_updating};
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../..");
 /// `cksum` の CRC の生成多項式。
@@ -17,10 +17,10 @@ const POLYNOMIAL: u32 = 0x04C1_1DB7;
 ///
 /// # Errors
 /// 変わったファイルがあるとき、読めないとき。
-pub fn check_sources(list: &str, renewal: &str) -> Result<(), Stale> {
+pub fn check_sources(list: &str, renewal: &str) -> Result<(), PinError> {
     for line in read(list)?.lines() {
         if checksum_line(line)? != line {
-            return Err(Stale::Source { path: path_in(line).into(), renewal: renewal.into() });
+            return Err(PinError::Source { path: path_in(line).into(), renewal: renewal.into() });
         }
     }
     Ok(())
@@ -30,7 +30,7 @@ pub fn check_sources(list: &str, renewal: &str) -> Result<(), Stale> {
 ///
 /// # Errors
 /// 読み書きできないとき。
-pub fn renew_sources(list: &str) -> Result<(), Stale> {
+pub fn renew_sources(list: &str) -> Result<(), PinError> {
     if !is_updating() {
         return Ok(());
     }
@@ -38,11 +38,11 @@ pub fn renew_sources(list: &str) -> Result<(), Stale> {
     for line in read(list)?.lines() {
         renewed += &(checksum_line(line)? + "\n");
     }
-    fs::write(Path::new(ROOT).join(list), renewed).map_err(|error| Stale::Io(list.into(), error))
+    fs::write(Path::new(ROOT).join(list), renewed).map_err(|error| PinError::Io(list.into(), error))
 }
 
 /// `line` の指すファイルについて、いま `cksum` が出す行。
-fn checksum_line(line: &str) -> Result<String, Stale> {
+fn checksum_line(line: &str) -> Result<String, PinError> {
     let path = path_in(line);
     let text = read(path)?;
     // 中身に続けて、長さを下位のバイトから、残りが 0 になるまで入れる。
@@ -63,7 +63,7 @@ fn path_in(line: &str) -> &str {
 }
 
 /// Windows の Git は、改行を CRLF にして取り出すことがあるので、LF に戻す。
-fn read(path: &str) -> Result<String, Stale> {
+fn read(path: &str) -> Result<String, PinError> {
     let text = fs::read_to_string(Path::new(ROOT).join(path));
-    Ok(text.map_err(|error| Stale::Io(path.into(), error))?.replace('\r', ""))
+    Ok(text.map_err(|error| PinError::Io(path.into(), error))?.replace('\r', ""))
 }

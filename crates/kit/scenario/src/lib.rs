@@ -31,7 +31,9 @@ pub use track::engine::Client::{self as Worker, A, B, C, Twin};
 pub use track_chart::{Tokens, View};
 
 use pinning::{Figure, Provenance};
-use track::engine::{Action, CallName, Delivery, Harm, Impossible, Loss, Script, Setup, seconds};
+use track::engine::{
+    Action, CallName, Delivery, Harm, ImpossibleMove, Loss, Script, Setup, seconds,
+};
 use track::{Ms, Order, Program};
 use track_chart::{Timeline, draw, draw_finished};
 
@@ -241,8 +243,8 @@ impl Scenario<'_> {
         self.has_begun = true;
         match self.script.play(action) {
             Ok(()) => {}
-            Err(Impossible::Always(reason)) => self.fail(&reason),
-            Err(Impossible::OnThisProgram(reason)) => {
+            Err(ImpossibleMove::Always(reason)) => self.fail(&reason),
+            Err(ImpossibleMove::OnThisProgram(reason)) => {
                 self.departure = Some((Location::caller(), reason));
             }
         }
@@ -292,7 +294,7 @@ impl Scenario<'_> {
 
     /// 更新の消失、有効な持ち主の重なり、終わらない注文のような害があれば、その 1 つ。
     pub fn harm(&self) -> Option<Harm> {
-        self.script.story("").harm(View::HARMS).map(|(_, harm)| harm)
+        self.script.trace("").harm(View::HARMS).map(|(_, harm)| harm)
     }
 
     /// `worker` の呼び出しのうち、`names` のどれかで、相手が実行したもの。
@@ -319,10 +321,10 @@ impl Scenario<'_> {
     }
 
     fn draw(&self, title: &str, view: View) -> Timeline {
-        let story = self.script.story(title);
+        let trace = self.script.trace(title);
         let view =
-            View { in_millis: view.in_millis || self.has_fractions, ..view }.revealing(&story);
-        if self.is_finished { draw_finished(&story, view) } else { draw(&story, view) }
+            View { in_millis: view.in_millis || self.has_fractions, ..view }.revealing(&trace);
+        if self.is_finished { draw_finished(&trace, view) } else { draw(&trace, view) }
     }
 }
 

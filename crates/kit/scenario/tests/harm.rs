@@ -261,6 +261,6 @@ fn no_pair_of_faults_accuses_the_finished_program() {
             let _ = script.play(line.action().unwrap());
         }
         script.finish();
-        assert_eq!(script.story("").harm(View::HARMS), None, "{text}");
+        assert_eq!(script.trace("").harm(View::HARMS), None, "{text}");
     }
 }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use scenario::*;
-use track::engine::{Action, CallName, Delivery, Event, Loss, Script, What};
+use track::engine::{Action, CallName, Delivery, Event, EventKind, Loss, Script};
 use track::{Call, INITIAL_STOCK, Ms, Order, Program, Reply, Request};
 
 /// エンジンや結末の文を変えたら、一度は数千まで広げて動かす。
@@ -347,12 +347,12 @@ impl Books {
         let mut keys = BTreeSet::new();
         for event in events {
             let reply = event.exchange().and_then(|it| Some((it.call, it.reply?)));
-            if let (What::Audited(stock), _) | (_, Some((Call::Ask(_), Reply::Value(stock)))) =
+            if let (EventKind::Audited(stock), _) | (_, Some((Call::Ask(_), Reply::Value(stock)))) =
                 (&event.what, &reply)
             {
                 books.stock = *stock;
             }
-            books.is_audited = matches!(event.what, What::Audited(_));
+            books.is_audited = matches!(event.what, EventKind::Audited(_));
             let Some(order) = event.order else { continue };
             let (recipient, quantity) = (event.client.label(), order.quantity);
             let entry = Entry { recipient, quantity, ..Entry::default() };

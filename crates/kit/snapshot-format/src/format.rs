@@ -16,7 +16,7 @@ const HEADING: &str = "=== ";
 /// 図や表の種類。
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Kind {
+pub enum ContentKind {
     /// 時系列の図
     Timeline,
     /// 結果の表
@@ -32,7 +32,7 @@ pub struct Entry {
     /// `章::名前` の後ろの部分
     pub name: String,
     /// どの形式で読むか
-    pub kind: Kind,
+    pub kind: ContentKind,
     /// どんな実行から得たか
     pub provenance: Provenance,
     /// 固定したテストの関数の名前。手で描いた概念図にはない
@@ -53,11 +53,11 @@ pub enum Content {
 impl Content {
     /// 中身の種類。
     #[must_use]
-    pub fn kind(&self) -> Kind {
+    pub fn kind(&self) -> ContentKind {
         match self {
-            Content::Timeline(_) => Kind::Timeline,
-            Content::Table(_) => Kind::Table,
-            Content::Drawing(_) => Kind::Drawing,
+            Content::Timeline(_) => ContentKind::Timeline,
+            Content::Table(_) => ContentKind::Table,
+            Content::Drawing(_) => ContentKind::Drawing,
         }
     }
 
@@ -90,15 +90,17 @@ impl Content {
     }
 
     /// [`Content::data`] の書いたデータを、`kind` の形式で読む。
-    fn parse(kind: Kind, data: &str) -> Result<Content, String> {
+    fn parse(kind: ContentKind, data: &str) -> Result<Content, String> {
         match kind {
-            Kind::Timeline => Timeline::from_json(data).map(Content::Timeline).map_err(explain),
-            Kind::Table => {
+            ContentKind::Timeline => {
+                Timeline::from_json(data).map(Content::Timeline).map_err(explain)
+            }
+            ContentKind::Table => {
                 let mut rows = serde_json::from_str::<Vec<_>>(data).map_err(explain)?.into_iter();
                 let header = rows.next().ok_or("見出しの行がない")?;
                 Ok(Content::Table(Table { header, rows: rows.collect() }))
             }
-            Kind::Drawing => {
+            ContentKind::Drawing => {
                 let (title, rest) = data.split_once("\n\n").ok_or("説明がない")?;
                 let (words, svg) = rest.split_once("\n\n").ok_or("SVG がない")?;
                 let words = words.lines().map(str::to_owned).collect();
@@ -149,7 +151,7 @@ pub fn is_cell_run(name: &str) -> bool {
 }
 
 /// `content` のデータ。本はデータしか読まないので、読み戻して変わるものは固定しない。
-fn lossless(kind: Kind, content: &Content) -> Result<String, String> {
+fn lossless(kind: ContentKind, content: &Content) -> Result<String, String> {
     let data = content.data()?;
     if Content::parse(kind, &data)? != *content {
         return Err("読み戻すと中身が変わる".to_owned());
@@ -281,7 +283,7 @@ mod tests {
     }
 
     fn timeline(name: &str, lane: &str) -> Item {
-        let lanes = vec![Lane::new(lane, chart::Kind::Service)];
+        let lanes = vec![Lane::new(lane, chart::LaneKind::Service)];
         item(name, Content::Timeline(Timeline::new(name, chart::TimeUnit::Seconds, lanes)))
     }
 

@@ -20,10 +20,10 @@ mod provenance;
 mod slider;
 
 pub use error::Error;
-pub use format::{Content, Entry, Kind, Pinned, is_cell_run, lines, read, write};
+pub use format::{Content, ContentKind, Entry, Pinned, is_cell_run, lines, read, write};
 pub use level::{Design, Level, PLAYGROUND, Role};
 pub use provenance::Provenance;
-pub use slider::{Knob, Slide, Slider};
+pub use slider::{Knob, Slider, SliderResult};
 
 /// 章のクレートが並ぶディレクトリ。ワークスペースのルートからのパス。
 pub const CHAPTERS: &str = "crates/chapters";

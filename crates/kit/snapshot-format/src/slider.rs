@@ -17,7 +17,7 @@ pub struct Slider {
     /// つまみ
     pub knobs: [Knob; 2],
     /// つまみの初めの値で実行した結果
-    pub slide: Slide,
+    pub slide: SliderResult,
 }
 
 /// つまみ。値は、どれも [`Knob::unit`] の 1000 分の 1 で数える。
@@ -41,7 +41,7 @@ pub struct Knob {
 /// 1 組の値で実行した結果。
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Slide {
+pub struct SliderResult {
     /// 時間の長さに比例した図。大きさと時間軸は、値によらない
     pub svg: String,
     /// 図を見なくても同じことが分かる文

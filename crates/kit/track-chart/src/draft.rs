@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use chart::{Kind, Pen, State, Stop, TimeUnit};
+use chart::{LaneKind, Pen, State, Stop, TimeUnit};
 use track::engine::{
-    Client, Clock, Event, Exchange, Harm, Lease, Loss, Monitor, Restart, Setup, Story, What,
+    Client, Clock, Event, EventKind, Exchange, Harm, Lease, Loss, Monitor, Restart, Setup, Trace,
 };
 use track::{Call, INITIAL_STOCK, Ms, Order, Reply, Role, Token, Verb};
 
@@ -21,7 +21,7 @@ pub(crate) const WAREHOUSE: &str = "倉庫";
 const SECOND: Ms = 1_000;
 
 /// 描きかけの図と、続きを描くために覚えておくこと。
-pub(crate) struct Sketch {
+pub(crate) struct Draft {
     pub(crate) pen: Pen,
     pub(crate) unit: TimeUnit,
     pub(crate) view: View,
@@ -46,7 +46,7 @@ pub(crate) struct Sketch {
     /// 拒否された取得を描いた手とプロセスごとの、続けて省いた回数
     pub(crate) polls: BTreeMap<(usize, Client), usize>,
     /// 送った側がまだ結果を知らない呼び出し
-    pub(crate) unheard: Vec<Unheard>,
+    pub(crate) pending_reply: Vec<PendingReply>,
     /// 途中で滞っている呼び出し
     pub(crate) held: Vec<Held>,
     /// いまの在庫を書いた手
@@ -98,7 +98,7 @@ pub(crate) struct Held {
 
 /// 遅れている応答か、これから来るタイムアウト。
 #[derive(Clone, Copy)]
-pub(crate) struct Unheard {
+pub(crate) struct PendingReply {
     /// 送った側が、結果を知る時刻
     pub(crate) at: Ms,
     pub(crate) client: Client,
@@ -107,41 +107,41 @@ pub(crate) struct Unheard {
     pub(crate) step: usize,
 }
 
-impl Sketch {
+impl Draft {
     /// `events` に出てくるプロセスのレーンを持つ、手 0 だけの図。
-    pub(crate) fn new(story: &Story, events: &[Event], view: View) -> Sketch {
+    pub(crate) fn new(trace: &Trace, events: &[Event], view: View) -> Draft {
         let actors = actors(events, view);
         let lanes = lanes(&actors, view);
         // リース期間の短い、本物の時計での実行は、秒では描けない。
-        let in_millis = view.in_millis || story.setup.ttl <= SECOND;
-        let pauses = story.events.iter().filter(|event| event.what == What::Paused);
-        let mut sketch = Sketch {
-            pen: Pen::new(&story.title, lanes),
+        let in_millis = view.in_millis || trace.setup.ttl <= SECOND;
+        let pauses = trace.events.iter().filter(|event| event.what == EventKind::Paused);
+        let mut draft = Draft {
+            pen: Pen::new(&trace.title, lanes),
             unit: if in_millis { TimeUnit::Milliseconds } else { TimeUnit::Seconds },
             view,
-            setup: story.setup,
-            monitor: Monitor::new(story.setup),
+            setup: trace.setup,
+            monitor: Monitor::new(trace.setup),
             actors,
             lease: None,
             reported: None,
             recipients: BTreeMap::new(),
             crashes: Vec::new(),
-            overstaying: overstaying(story),
+            overstaying: overstaying(trace),
             pausing: pauses.map(|event| event.client).collect(),
-            retried: retried(story),
+            retried: retried(trace),
             polls: BTreeMap::new(),
-            unheard: Vec::new(),
+            pending_reply: Vec::new(),
             held: Vec::new(),
             written: None,
             rejected: Vec::new(),
             last_writer: None,
-            goal: goal(story),
+            goal: goal(trace),
             harms: Vec::new(),
             grants: Vec::new(),
             had_double: false,
         };
-        sketch.close_step(0);
-        sketch
+        draft.close_step(0);
+        draft
     }
 
     /// `client` の様子。初めてなら、何も持っていない様子で加える。
@@ -166,7 +166,7 @@ impl Sketch {
     }
 
     /// トークンを見せる図なら、`client` に置いた印に「トークン 2」を添える。
-    pub(crate) fn spell(&mut self, client: Client, token: Option<Token>) {
+    pub(crate) fn label_with_token(&mut self, client: Client, token: Option<Token>) {
         if let Some(token) = token
             && self.view.tokens != Tokens::Hidden
             && !self.is_crowded()
@@ -185,19 +185,19 @@ impl Sketch {
         let findings = self.monitor.observe(event);
         self.follow_lock(event);
         match event.what {
-            What::Exchanged(exchange) => self.exchange(event, exchange, &before, &findings),
-            What::Started => self.start(event),
-            What::Finished => *self.actor(client) = Actor::default(),
-            What::Paused => self.pause(client),
-            What::Resumed => self.resume(client),
-            What::Crashed => self.crash(event),
-            What::Restarted(restart) => self.restart(restart),
-            What::ClockStepped(clock, by) => self.step_clock(clock, by),
-            What::Overdue | What::Failed(_) if self.view.tells_every_harm => {
+            EventKind::Exchanged(exchange) => self.exchange(event, exchange, &before, &findings),
+            EventKind::Started => self.start(event),
+            EventKind::Finished => *self.actor(client) = Actor::default(),
+            EventKind::Paused => self.pause(client),
+            EventKind::Resumed => self.resume(client),
+            EventKind::Crashed => self.crash(event),
+            EventKind::Restarted(restart) => self.restart(restart),
+            EventKind::ClockStepped(clock, by) => self.step_clock(clock, by),
+            EventKind::Overdue | EventKind::Failed(_) if self.view.tells_every_harm => {
                 self.pen.say("実行を打ち切った。");
             }
             // 実行の終わりは手にせず、結末の文で述べる。
-            What::Overdue | What::Audited(_) | What::Failed(_) => return,
+            EventKind::Overdue | EventKind::Audited(_) | EventKind::Failed(_) => return,
         }
 
         if let Some(exchange) = event.exchange().filter(|_| self.view.shows_mistakes) {
@@ -218,10 +218,10 @@ impl Sketch {
     /// 「ロック」の列が、最後の応答と食い違わないようにする。
     fn follow_lock(&mut self, event: &Event) {
         let (role, reply) = match event.what {
-            What::Restarted(restart) => (restart.role, None),
-            What::Exchanged(Exchange { call: Call::Ask(request), reply: Some(reply), .. }) => {
-                (request.role(), Some(reply))
-            }
+            EventKind::Restarted(restart) => (restart.role, None),
+            EventKind::Exchanged(Exchange {
+                call: Call::Ask(request), reply: Some(reply), ..
+            }) => (request.role(), Some(reply)),
             _ => return,
         };
         match (role, reply) {
@@ -242,7 +242,7 @@ impl Sketch {
         self.pen.mark(client.label(), label, &format!("{client}{space}{predicate}"));
     }
 
-    /// `client` に故障の印 `label` を置く。文は、[`Sketch::mark`] と同じ形である。
+    /// `client` に故障の印 `label` を置く。文は、[`Draft::mark`] と同じ形である。
     fn fault(&mut self, client: Client, label: &str, predicate: &str) {
         self.pen.fault(client.label(), label, &format!("{client} {predicate}"));
     }
@@ -283,7 +283,7 @@ impl Sketch {
         self.crashes.push((client, order));
         *self.actor(client) = Actor { stop: Some(Stop::Dead), ..Actor::default() };
         // 落ちたプロセスには、遅れた応答もタイムアウトも届かない。
-        self.unheard.retain(|unheard| unheard.client != client);
+        self.pending_reply.retain(|pending_reply| pending_reply.client != client);
         self.fault(client, "クラッシュ", "がクラッシュした。メモリにあった状態は失われた。");
     }
 
@@ -331,15 +331,15 @@ impl Sketch {
 
     /// 時刻 `now` までにひとりでに起きること、つまり失効と、応答やタイムアウトの到着を描く。
     pub(crate) fn pass_time(&mut self, now: Ms) {
-        self.unheard.sort_by_key(|unheard| unheard.at);
-        while let Some(&unheard) = self.unheard.first()
-            && unheard.at <= now
+        self.pending_reply.sort_by_key(|pending_reply| pending_reply.at);
+        while let Some(&pending_reply) = self.pending_reply.first()
+            && pending_reply.at <= now
         {
-            self.unheard.remove(0);
+            self.pending_reply.remove(0);
             // 時刻の順に描くため、到着より前の失効を先に済ませる。
-            self.expire(unheard.at);
-            self.hear(unheard);
-            self.end_event(unheard.at);
+            self.expire(pending_reply.at);
+            self.hear(pending_reply);
+            self.end_event(pending_reply.at);
         }
         self.expire(now);
     }
@@ -382,7 +382,7 @@ impl Sketch {
             self.show_machine(at);
         }
         if self.view.shows(Verb::Ship) {
-            self.pen.look(WAREHOUSE, State::idle(&self.monitor.shipped().to_string()));
+            self.pen.set_state(WAREHOUSE, State::idle(&self.monitor.shipped().to_string()));
         }
         self.pen.fact("現在", &self.time(at).to_string());
         self.pen.end(self.time(at));
@@ -407,7 +407,7 @@ impl Sketch {
 
         // 帯を描く。期限のないことは、それが誤りである図にだけ書く。
         let Some(Lease { client, token, .. }) = lease else {
-            self.pen.look(LOCK, State::idle("(空き)"));
+            self.pen.set_state(LOCK, State::idle("(空き)"));
             return;
         };
         let until = match expiry {
@@ -423,10 +423,10 @@ impl Sketch {
             _ if previous == lease => {}
             // 延長では保持が続くので、帯を切らずに新しい期限を書く。
             Some(it) if it.client == client && it.token == token => {
-                self.pen.look(LOCK, bar.going_on(until.trim_start()));
+                self.pen.set_state(LOCK, bar.continued(until.trim_start()));
             }
             // 新しいリースでは、帯を引き直す。
-            _ => self.pen.look(LOCK, bar),
+            _ => self.pen.set_state(LOCK, bar),
         }
     }
 
@@ -440,7 +440,7 @@ impl Sketch {
                 Some(token) if holder == Some((client, token)) => State::solid(""),
                 Some(_) => State::hollow(""),
             };
-            self.pen.look(client.label(), bar.stopped(actor.stop));
+            self.pen.set_state(client.label(), bar.stopped(actor.stop));
             if actor.belief.is_some() {
                 believers.push(client.label());
             }
@@ -449,7 +449,7 @@ impl Sketch {
         // 持っているつもりのプロセスが 2 つ以上ある間は、二重取得の帯を塗る。
         let is_double = believers.len() > 1;
         self.had_double |= is_double;
-        self.pen.look(BAND, if is_double { State::solid("") } else { State::idle("") });
+        self.pen.set_state(BAND, if is_double { State::solid("") } else { State::idle("") });
         let names = believers.join(" と ");
         self.pen.fact("つもり", if names.is_empty() { "なし" } else { &names });
     }
@@ -462,7 +462,7 @@ impl Sketch {
         if self.view.tokens == Tokens::Compared {
             state.note = format!("最大のトークン {max}");
         }
-        self.pen.look(STOCK, state);
+        self.pen.set_state(STOCK, state);
         self.pen.fact("値", &stock);
         self.pen.fact("正しい値", &self.goal.to_string());
         self.pen.fact("拒否数", &self.rejected.len().to_string());
@@ -481,15 +481,15 @@ impl Sketch {
             // 重なった検品を片方の色で塗ると、無事に引き継いだように見える。
             _ => State::solid(&names.join(" と ")),
         };
-        self.pen.look(MACHINE, state);
+        self.pen.set_state(MACHINE, state);
     }
 }
 
-/// `story` の中で、期限が来たあとも使用中だったリース。
-fn overstaying(story: &Story) -> Vec<Lease> {
-    let mut monitor = Monitor::new(story.setup);
+/// `trace` の中で、期限が来たあとも使用中だったリース。
+fn overstaying(trace: &Trace) -> Vec<Lease> {
+    let mut monitor = Monitor::new(trace.setup);
     let mut leases = Vec::new();
-    for event in &story.events {
+    for event in &trace.events {
         if let Some(Reply::Busy { token, .. }) = event.exchange().and_then(|it| it.reply) {
             let is_due = |lease: &Lease| lease.token == token && lease.expiry <= event.at;
             leases.extend(monitor.last_lease().filter(is_due));
@@ -500,13 +500,13 @@ fn overstaying(story: &Story) -> Vec<Lease> {
     leases
 }
 
-/// `story` の中で、ワーカーが続けてもう一度試した取得。
-fn retried(story: &Story) -> BTreeSet<(Ms, Client)> {
+/// `trace` の中で、ワーカーが続けてもう一度試した取得。
+fn retried(trace: &Trace) -> BTreeSet<(Ms, Client)> {
     let is_request =
         |event: &&Event| event.exchange().is_some_and(|it| matches!(it.call, Call::Ask(_)));
     let mut retried = BTreeSet::new();
     let mut last = [None::<&Event>; Client::ALL.len()];
-    for event in story.events.iter().filter(is_request) {
+    for event in trace.events.iter().filter(is_request) {
         if let Some(previous) = last[event.client as usize].replace(event)
             && previous.is_call(Verb::Acquire)
             && event.is_call(Verb::Acquire)
@@ -517,9 +517,9 @@ fn retried(story: &Story) -> BTreeSet<(Ms, Client)> {
     retried
 }
 
-/// `story` に出てくる注文を、すべて 1 回ずつ引いたあとの在庫。
-pub(crate) fn goal(story: &Story) -> u64 {
-    let orders = story.events.iter().filter_map(|event| event.order);
+/// `trace` に出てくる注文を、すべて 1 回ずつ引いたあとの在庫。
+pub(crate) fn goal(trace: &Trace) -> u64 {
+    let orders = trace.events.iter().filter_map(|event| event.order);
     let quantities: BTreeMap<_, _> = orders.map(|order| (order.id, order.quantity)).collect();
     INITIAL_STOCK.saturating_sub(quantities.values().sum())
 }
@@ -530,7 +530,7 @@ fn actors(events: &[Event], view: View) -> BTreeMap<Client, Actor> {
         view.live.iter().map(|client| (*client, Actor::default())).collect();
     for event in events {
         // 管理者のレーンは、自分でリクエストを送るときだけ作る。
-        if event.client != Client::Admin || matches!(event.what, What::Exchanged(_)) {
+        if event.client != Client::Admin || matches!(event.what, EventKind::Exchanged(_)) {
             actors.insert(event.client, Actor::default());
         }
     }
@@ -539,13 +539,13 @@ fn actors(events: &[Event], view: View) -> BTreeMap<Client, Actor> {
 
 /// 図のレーン。資源のレーンは、そこへの呼び出しを見せる図にだけ置く。
 fn lanes(actors: &BTreeMap<Client, Actor>, view: View) -> Vec<chart::Lane> {
-    let mut lanes = vec![chart::Lane::new(BAND, Kind::Band).short("二重")];
+    let mut lanes = vec![chart::Lane::new(BAND, LaneKind::Band).short("二重")];
     lanes.extend(actors.keys().map(|client| actor_lane(*client)));
-    lanes.push(chart::Lane::new(LOCK, Kind::Service));
+    lanes.push(chart::Lane::new(LOCK, LaneKind::Service));
     for (verb, name, kind) in [
-        (Verb::Write, STOCK, Kind::Store),
-        (Verb::Inspect, MACHINE, Kind::Service),
-        (Verb::Ship, WAREHOUSE, Kind::Store),
+        (Verb::Write, STOCK, LaneKind::Store),
+        (Verb::Inspect, MACHINE, LaneKind::Service),
+        (Verb::Ship, WAREHOUSE, LaneKind::Store),
     ] {
         if view.shows(verb) {
             lanes.push(chart::Lane::new(name, kind));
@@ -562,7 +562,7 @@ fn actor_lane(client: Client) -> chart::Lane {
         Client::Twin | Client::C => 3,
         Client::Admin => 4,
     };
-    chart::Lane::new(client.label(), Kind::Actor).tone(tone)
+    chart::Lane::new(client.label(), LaneKind::Actor).tone(tone)
 }
 
 /// 事実の欄に書く数。なければ、ダッシュにする。

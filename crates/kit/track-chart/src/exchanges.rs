@@ -3,7 +3,7 @@
 use track::engine::{Client, Defence, Delivery, Event, Exchange, Finding, Lease, Monitor};
 use track::{Call, Ms, Name, Reply, Request, Role, Token, Verb};
 
-use crate::draft::{Held, LOCK, STOCK, Sketch, Unheard, WAREHOUSE};
+use crate::draft::{Draft, Held, LOCK, PendingReply, STOCK, WAREHOUSE};
 use crate::view::Tokens;
 
 /// ロックサーバーとのやりとりを述べる言葉。
@@ -21,7 +21,7 @@ impl Phrase {
     }
 }
 
-impl Sketch {
+impl Draft {
     /// 1 回の呼び出しを描く。`before` は、この呼び出しの前のモニターである。
     pub(crate) fn exchange(
         &mut self,
@@ -72,7 +72,7 @@ impl Sketch {
                     self.write(event.client, exchange, value, comparison, is_repeat);
                     // 滞っていた書き込みのトークンは、送った手に書いてある。
                     if exchange.delivery != Delivery::Landed {
-                        self.spell_write(event.client, request);
+                        self.label_write(event.client, request);
                     }
                 }
                 None if exchange.delivery == Delivery::Landed => {
@@ -91,12 +91,12 @@ impl Sketch {
     }
 
     /// 書き込みの成否を決める値を添える。出荷まで描く図の主題は、トークンではなく注文の重複である。
-    fn spell_write(&mut self, client: Client, request: Request) {
+    fn label_write(&mut self, client: Client, request: Request) {
         match request {
             Request::Apply { order, .. } if self.view.shows(Verb::Ship) => {
                 self.pen.mark(client.label(), &format!("注文 {order}"), "")
             }
-            _ => self.spell(client, request.token()),
+            _ => self.label_with_token(client, request.token()),
         }
     }
 
@@ -143,11 +143,16 @@ impl Sketch {
             Delivery::Interrupted(_) => self.setup.timeout(),
         };
         let step = self.pen.number();
-        self.unheard.push(Unheard { at: event.at + delay, client: event.client, exchange, step });
+        self.pending_reply.push(PendingReply {
+            at: event.at + delay,
+            client: event.client,
+            exchange,
+            step,
+        });
     }
 
     /// 遅れた応答か、タイムアウトを描く。
-    pub(crate) fn hear(&mut self, Unheard { client, exchange, step, .. }: Unheard) {
+    pub(crate) fn hear(&mut self, PendingReply { client, exchange, step, .. }: PendingReply) {
         // 遅れて届く応答がなければ、送った側に見えるのはタイムアウトである。
         let (Delivery::ReplyLate(_), Some(reply)) = (exchange.delivery, exchange.reply) else {
             self.mark(client, "タイムアウト", "は応答を待ちきれず、タイムアウトした。");
@@ -184,7 +189,7 @@ impl Sketch {
             self.held.push(Held { client, call: exchange.call, sent: self.pen.number() });
         }
         self.mark(client, &label, &format!("が{noun}を送った。{fate}。"));
-        self.spell(client, token_of(exchange.call));
+        self.label_with_token(client, token_of(exchange.call));
     }
 
     /// 文の中での、呼び出しの名前。書き込みには、「(100 − 3 = 97)」のような計算を添える。
@@ -280,7 +285,7 @@ impl Sketch {
                 self.pen.arrow([client.label(), LOCK], true, &format!("{} の分を外す", it.client))
             }
             (Request::Acquire { .. }, Reply::Granted { token, .. }, _) => {
-                self.spell(client, Some(token))
+                self.label_with_token(client, Some(token))
             }
             (_, Reply::Busy { .. } | Reply::Refused, Some(it)) if it.client != client => {
                 self.pen.mark(client.label(), &format!("{} が保持中", it.client), "")

@@ -2,9 +2,9 @@
 
 use chart::{Arrow, Timeline, Verdict};
 use track::Ms;
-use track::engine::Story;
+use track::engine::Trace;
 
-use crate::draft::{Held, Sketch};
+use crate::draft::{Draft, Held};
 use crate::exchanges::destination;
 use crate::marks::conclude;
 use crate::view::View;
@@ -12,24 +12,24 @@ use crate::view::View;
 /// 読者の 1 手を、図の 1 手にする。`turns` は、それぞれの手を終えたときの、出来事の数と時刻である。
 ///
 /// 滞っているものは未着の矢印で描き、害も保護もないうちは、結末を述べない。
-pub fn draw_live(story: &Story, turns: &[(usize, Ms)], view: View) -> Timeline {
-    let mut sketch = Sketch::new(story, &[], view);
+pub fn draw_live(trace: &Trace, turns: &[(usize, Ms)], view: View) -> Timeline {
+    let mut draft = Draft::new(trace, &[], view);
     let mut drawn = 0;
     for &(count, now) in turns {
-        for event in &story.events[drawn..count] {
-            sketch.add(event, None);
+        for event in &trace.events[drawn..count] {
+            draft.add(event, None);
         }
         drawn = count;
-        sketch.pass_time(now);
+        draft.pass_time(now);
         // 描くことのなかった手も、時刻を述べて 1 手にする。
-        if !sketch.pen.has_words() {
-            sketch.pen.say(&format!("{}になった。", sketch.when(now)));
+        if !draft.pen.has_words() {
+            draft.pen.say(&format!("{}になった。", draft.when(now)));
         }
-        sketch.close_step(now);
+        draft.close_step(now);
     }
-    // `conclude` が `sketch` を消費するので、滞っている呼び出しは先に取り出す。
-    let held = std::mem::take(&mut sketch.held);
-    let mut timeline = conclude(sketch, story);
+    // `conclude` が `draft` を消費するので、滞っている呼び出しは先に取り出す。
+    let held = std::mem::take(&mut draft.held);
+    let mut timeline = conclude(draft, trace);
     for Held { client, call, sent } in held {
         let from = client.label().to_owned();
         let to = destination(call).to_owned();

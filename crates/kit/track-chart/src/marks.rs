@@ -5,13 +5,15 @@ use std::mem::discriminant;
 use chart::{Effect, Timeline};
 use model_types::HarmKind;
 use track::Verb;
-use track::engine::{Client, Defence, Event, Finding, Harm, Properties, Property, Story, What};
+use track::engine::{
+    Client, Defence, Event, EventKind, Finding, Harm, Properties, Property, Trace,
+};
 
-use crate::draft::{BAND, LOCK, MACHINE, STOCK, Sketch, WAREHOUSE, goal};
+use crate::draft::{BAND, Draft, LOCK, MACHINE, STOCK, WAREHOUSE, goal};
 use crate::exchanges::token_of;
 use crate::view::Tokens;
 
-impl Sketch {
+impl Draft {
     /// `event` の手に、`findings` の印をつける。
     pub(crate) fn mark_findings(&mut self, event: &Event, findings: Vec<Finding>) {
         // 1 つの手に害が重なったら、あとに見つかる、より具体的なほうを示す。
@@ -53,7 +55,7 @@ impl Sketch {
     }
 
     /// 印をつけた害と、それでは説明のつかない帳簿の誤りを、1 行ずつ述べる結末。
-    fn every_harm(&self, story: &Story) -> String {
+    fn every_harm(&self, trace: &Trace) -> String {
         let is_explained = |audited: &Harm| match *audited {
             Harm::Shipment { actual, expected, .. } => {
                 actual > expected
@@ -61,11 +63,11 @@ impl Sketch {
             }
             _ => self.harms.iter().any(|it| it.stocks().is_some()),
         };
-        let audited = story.harm(Properties::of(&[Property::Books]));
+        let audited = trace.harm(Properties::of(&[Property::Books]));
         let audited = audited.map(|(_, harm)| harm).filter(|it| !is_explained(it));
         let mut lines = Vec::new();
         for harm in self.harms.iter().chain(&audited) {
-            let line = harmful_outcome(harm, story);
+            let line = harmful_outcome(harm, trace);
             if !lines.contains(&line) {
                 lines.push(line);
             }
@@ -144,11 +146,11 @@ impl Sketch {
     }
 
     /// 害のない実行の結末。安全だとは言わず、起きたことだけを述べる。
-    fn plain_outcome(&self, story: &Story) -> String {
+    fn plain_outcome(&self, trace: &Trace) -> String {
         // 帳簿、在庫、ロックの順に、述べられるものを探す。
         // 説明なしで読む図では、描いていない出荷には触れない。
         if !self.view.is_plain
-            && let Some(&What::Audited(stock)) = story.events.last().map(|event| &event.what)
+            && let Some(&EventKind::Audited(stock)) = trace.events.last().map(|event| &event.what)
         {
             return format!("在庫は {stock} で、出荷も注文と合っている");
         }
@@ -167,9 +169,9 @@ impl Sketch {
 
     /// 結末で述べる害。印をつけた害のうち、在庫に出たものを優先し、なければ最初のものにする。
     /// どの害にも印をつけていなければ、実行の全体から探す。
-    fn harm_to_tell(&self, story: &Story) -> Option<Harm> {
+    fn harm_to_tell(&self, trace: &Trace) -> Option<Harm> {
         if self.harms.is_empty() {
-            return story.harm(self.view.properties).map(|(_, harm)| harm);
+            return trace.harm(self.view.properties).map(|(_, harm)| harm);
         }
         let at_store = Properties::of(&[Property::RunningBooks, Property::NewestServed]);
         let harm_at_store = self.harms.iter().find(|harm| at_store.has(harm.property()));
@@ -188,31 +190,31 @@ impl Sketch {
 }
 
 /// 結末の文を添えて、図を仕上げる。害があれば、それを述べる。
-pub(crate) fn conclude(mut sketch: Sketch, story: &Story) -> Timeline {
-    let harm = sketch.harm_to_tell(story);
+pub(crate) fn conclude(mut draft: Draft, trace: &Trace) -> Timeline {
+    let harm = draft.harm_to_tell(trace);
 
     // 帳簿の誤りや終わらない注文は、どの手で起きたとも言えないので、最後の手に示す。
     // その手はもう終えてあるので、印は、図を仕上げてから足す。
-    let unmarked = harm.as_ref().filter(|_| sketch.harms.is_empty());
-    let last_effect = unmarked.map(|harm| sketch.closing_effect(harm));
+    let unmarked = harm.as_ref().filter(|_| draft.harms.is_empty());
+    let last_effect = unmarked.map(|harm| draft.closing_effect(harm));
     // 読者の筋書きでは、罪のない手に印がつかないように、突き合わせを 1 手にする。
-    if sketch.view.tells_every_harm && unmarked.is_some_and(|it| it.property() == Property::Books) {
-        sketch.pen.say("最後に、注文と突き合わせた。");
-        sketch.pen.end(sketch.time(story.events.last().map_or(0, |it| it.at)));
+    if draft.view.tells_every_harm && unmarked.is_some_and(|it| it.property() == Property::Books) {
+        draft.pen.say("最後に、注文と突き合わせた。");
+        draft.pen.end(draft.time(trace.events.last().map_or(0, |it| it.at)));
     }
 
     // 結末の文には、句点をつけない。
     let mut outcome = match &harm {
-        Some(_) if sketch.view.tells_every_harm && !sketch.harms.is_empty() => {
-            sketch.every_harm(story).trim_end_matches('。').to_owned()
+        Some(_) if draft.view.tells_every_harm && !draft.harms.is_empty() => {
+            draft.every_harm(trace).trim_end_matches('。').to_owned()
         }
-        Some(harm) => harmful_outcome(harm, story).trim_end_matches('。').to_owned(),
-        None => sketch.plain_outcome(story),
+        Some(harm) => harmful_outcome(harm, trace).trim_end_matches('。').to_owned(),
+        None => draft.plain_outcome(trace),
     };
-    if sketch.view.tells_every_harm {
-        outcome += &undone(story, harm.as_ref());
+    if draft.view.tells_every_harm {
+        outcome += &undone(trace, harm.as_ref());
     }
-    let mut timeline = Timeline { unit: sketch.unit, outcome, ..sketch.pen.finish() };
+    let mut timeline = Timeline { unit: draft.unit, outcome, ..draft.pen.finish() };
 
     // 手 0 には、印を置けない。
     if let Some(effect) = last_effect
@@ -220,23 +222,23 @@ pub(crate) fn conclude(mut sketch: Sketch, story: &Story) -> Timeline {
     {
         last.effects.push(effect);
     }
-    for (&(step, client), count) in &sketch.polls {
+    for (&(step, client), count) in &draft.polls {
         timeline.steps[step].mark(client.label(), &format!("続く {count} 回も拒否"));
     }
-    if sketch.view.is_plain {
+    if draft.view.is_plain {
         remove_lane(&mut timeline, LOCK);
     }
-    if !sketch.view.shows_double {
+    if !draft.view.shows_double {
         remove_lane(&mut timeline, BAND);
     }
     timeline
 }
 
 /// 結末に続けて、済んでいない注文を挙げる文。`harm` の文がもう述べていれば、空である。
-fn undone(story: &Story, harm: Option<&Harm>) -> String {
-    let monitor = story.monitor();
+fn undone(trace: &Trace, harm: Option<&Harm>) -> String {
+    let monitor = trace.monitor();
     // 一度も引かれずに終わった注文は、更新の消失や二重の反映の文には出てこない。
-    let is_abandoned = is_audited(story) && monitor.right_stock() != goal(story);
+    let is_abandoned = is_audited(trace) && monitor.right_stock() != goal(trace);
     let is_untold = is_abandoned || matches!(harm, None | Some(Harm::Stock { .. }));
     let names = Vec::from_iter(monitor.undone().into_iter().map(Client::label));
     if !is_untold || names.is_empty() {
@@ -246,21 +248,21 @@ fn undone(story: &Story, harm: Option<&Harm>) -> String {
 }
 
 /// 最後に、在庫と出荷をすべての注文と突き合わせたか。
-fn is_audited(story: &Story) -> bool {
-    story.events.last().is_some_and(|event| matches!(event.what, What::Audited(_)))
+fn is_audited(trace: &Trace) -> bool {
+    trace.events.last().is_some_and(|event| matches!(event.what, EventKind::Audited(_)))
 }
 
 /// `harm` を述べる文。在庫の害は積み重なるので、最後のものを述べる。
 /// そのあとで数がまた変わったなら、最後の数も添える。
-fn harmful_outcome(harm: &Harm, story: &Story) -> String {
-    let latest = story.findings().into_iter().rev().find_map(|(_, finding)| match finding {
+fn harmful_outcome(harm: &Harm, trace: &Trace) -> String {
+    let latest = trace.findings().into_iter().rev().find_map(|(_, finding)| match finding {
         Finding::Harm(it @ (Harm::LostUpdate { .. } | Harm::AppliedTwice { .. })) => Some(it),
         _ => None,
     });
     let (Some(_), Some(latest)) = (harm.stocks(), latest) else { return harm.to_string() };
-    let monitor = story.monitor();
+    let monitor = trace.monitor();
     let actual = monitor.stock();
-    let expected = if is_audited(story) { goal(story) } else { monitor.right_stock() };
+    let expected = if is_audited(trace) { goal(trace) } else { monitor.right_stock() };
     if latest.stocks() == Some((actual, expected)) {
         return latest.to_string();
     }

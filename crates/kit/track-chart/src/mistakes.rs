@@ -4,9 +4,9 @@
 use track::engine::Event;
 use track::{Call, Ms, Reply, Request};
 
-use crate::draft::Sketch;
+use crate::draft::Draft;
 
-impl Sketch {
+impl Draft {
     /// `event` の呼び出しに誤りが現れていれば、その手に印を足す。
     pub(crate) fn mark_mistake(&mut self, event: &Event, call: Call) {
         let has_lock = self.actor(event.client).belief.is_some();

@@ -1,7 +1,7 @@
 //! 図の見せ方。何を省くかを決めるだけで、実行は変えない。
 
 use track::engine::{
-    Client, Delivery, Event, Exchange, Finding, Properties, Property, Story, What,
+    Client, Delivery, Event, EventKind, Exchange, Finding, Properties, Property, Trace,
 };
 use track::judge::Step;
 use track::{Role, Verb};
@@ -106,15 +106,15 @@ impl View {
     pub const HARMS: Properties =
         View::LOCK.properties.with(Property::OneHolder).with(Property::TokensIncrease);
 
-    /// `story` の故障と害を隠さないように、その起きた手まで描く図にする。
+    /// `trace` の故障と害を隠さないように、その起きた手まで描く図にする。
     /// 話の中心の害がもう見えている図には、ほかの害を足さない。
     #[must_use]
-    pub fn revealing(self, story: &Story) -> View {
-        let view = self.showing_faults(story);
+    pub fn revealing(self, trace: &Trace) -> View {
+        let view = self.showing_faults(trace);
         let mut verbs = Vec::new();
-        for (index, finding) in story.findings() {
+        for (index, finding) in trace.findings() {
             let Finding::Harm(harm) = finding else { continue };
-            let verb = verb_of(&story.events[index]);
+            let verb = verb_of(&trace.events[index]);
             let is_drawn = verb.is_some_and(|it| it == Verb::Acquire || view.shows(it));
             if is_drawn && view.properties.has(harm.property()) && !view.tells_every_harm {
                 return view;
@@ -128,10 +128,10 @@ impl View {
         View { properties: View::HARMS, tells_every_harm: true, shows_cleanup: true, ..view }
     }
 
-    /// `story` で故障させた呼び出しも描く図にする。
+    /// `trace` で故障させた呼び出しも描く図にする。
     #[must_use]
-    pub fn showing_faults(self, story: &Story) -> View {
-        let faults = story.events.iter().filter(|event| is_fault(event));
+    pub fn showing_faults(self, trace: &Trace) -> View {
+        let faults = trace.events.iter().filter(|event| is_fault(event));
         let is_plain = self.is_plain && !faults.clone().any(is_marked_on_lock);
         View { is_plain, ..self }.showing(&Vec::from_iter(faults.map(verb_of)))
     }
@@ -186,8 +186,11 @@ impl View {
 /// `event` が、故障か、滞っていたリクエストの到着か。
 pub(crate) fn is_fault(event: &Event) -> bool {
     match event.what {
-        What::Exchanged(exchange) => exchange.delivery != Delivery::Prompt,
-        What::Paused | What::Crashed | What::Restarted(_) | What::ClockStepped(..) => true,
+        EventKind::Exchanged(exchange) => exchange.delivery != Delivery::Prompt,
+        EventKind::Paused
+        | EventKind::Crashed
+        | EventKind::Restarted(_)
+        | EventKind::ClockStepped(..) => true,
         _ => false,
     }
 }
@@ -195,8 +198,8 @@ pub(crate) fn is_fault(event: &Event) -> bool {
 /// `fault` の印を、「ロック」のレーンに置くか。
 fn is_marked_on_lock(fault: &Event) -> bool {
     match fault.what {
-        What::Restarted(restart) => restart.role == Role::Lock,
-        What::Exchanged(Exchange { call, delivery: Delivery::ReplyLate(_), .. }) => {
+        EventKind::Restarted(restart) => restart.role == Role::Lock,
+        EventKind::Exchanged(Exchange { call, delivery: Delivery::ReplyLate(_), .. }) => {
             destination(call) == LOCK
         }
         _ => false,
@@ -206,7 +209,7 @@ fn is_marked_on_lock(fault: &Event) -> bool {
 /// `event` を図に出すために、描かなければならない呼び出し。ストアの再起動には、在庫のレーンが要る。
 fn verb_of(event: &Event) -> Option<Verb> {
     match event.what {
-        What::Restarted(restart) if restart.role == Role::Store => Some(Verb::Write),
+        EventKind::Restarted(restart) if restart.role == Role::Store => Some(Verb::Write),
         _ => Some(event.exchange()?.call.verb()),
     }
 }

@@ -18,10 +18,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
 use language::Language;
-use progress_line::Notice;
+use progress_line::ProgressLine;
 
 /// エラーは、そのまま読者に見せる文である。
-type Outcome<T> = Result<T, Box<dyn Error>>;
+type Result<T, E = Box<dyn Error>> = std::result::Result<T, E>;
 
 fn main() -> ExitCode {
     start().unwrap_or_else(|error| {
@@ -30,7 +30,7 @@ fn main() -> ExitCode {
     })
 }
 
-fn start() -> Outcome<ExitCode> {
+fn start() -> Result<ExitCode> {
     // このクレートは、プロジェクトの `.judge/track/start` にある。
     let here = env::var_os("CARGO_MANIFEST_DIR").ok_or("cargo judge などから起動する。")?;
     let here = PathBuf::from(here);
@@ -48,10 +48,10 @@ fn start() -> Outcome<ExitCode> {
 }
 
 /// `manifest` のクレートをビルドする。Cargo の表示は、失敗したときにだけ見せる。
-fn build(manifest: &Path) -> Outcome<()> {
+fn build(manifest: &Path) -> Result<()> {
     let mut cargo = Command::new(env::var_os("CARGO").unwrap_or("cargo".into()));
     cargo.args(["build", "--color", "never", "--manifest-path"]).arg(manifest);
-    let _notice = Notice::new("判定をビルドしている。初めの 1 回だけ、30 秒ほどかかる。");
+    let _notice = ProgressLine::new("判定をビルドしている。初めの 1 回だけ、30 秒ほどかかる。");
     let output = cargo.output()?;
     if !output.status.success() {
         return Err(String::from_utf8_lossy(&output.stderr).into());
@@ -61,12 +61,12 @@ fn build(manifest: &Path) -> Outcome<()> {
 
 /// `track` に成り代わる。間にプロセスが残らないので、シグナルがそのまま届く。
 #[cfg(unix)]
-fn hand_over(track: &mut Command) -> Outcome<ExitCode> {
+fn hand_over(track: &mut Command) -> Result<ExitCode> {
     Err(std::os::unix::process::CommandExt::exec(track).into())
 }
 
 /// `track` が終わるのを待つ。
 #[cfg(not(unix))]
-fn hand_over(track: &mut Command) -> Outcome<ExitCode> {
+fn hand_over(track: &mut Command) -> Result<ExitCode> {
     Ok(if track.status()?.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

@@ -1,6 +1,6 @@
 //! 記録を、図のデータにする。ロックと在庫のレーンには、外から見た様子だけを描く。
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State, Stop, TimeUnit, Timeline};
 use model_types::{
     Client, Discrepancy, HarmKind, Ledger, Nodes, RESOURCE, SERVICE, rival_lanes, show_believers,
 };
@@ -58,10 +58,10 @@ impl Topology {
             (1..=count).map(|number| Lane::new(&format!("{name}{number}"), kind)).collect()
         };
         match (self, count) {
-            (Topology::Pool, _) => numbered("接続", Kind::Service),
-            (_, 1) => vec![Lane::new(SERVICE, Kind::Service)],
-            (_, PAIR) => numbered("N", Kind::Service),
-            _ => numbered("N", Kind::Node),
+            (Topology::Pool, _) => numbered("接続", LaneKind::Service),
+            (_, 1) => vec![Lane::new(SERVICE, LaneKind::Service)],
+            (_, PAIR) => numbered("N", LaneKind::Service),
+            _ => numbered("N", LaneKind::Node),
         }
     }
 }
@@ -105,7 +105,7 @@ impl Narrator {
         let counts = operations.iter().map(|operation| operation.observed.lock_states.len());
         let count = counts.max().unwrap_or_default();
         let nodes = topology.lanes(count);
-        let stock = Lane::new(RESOURCE, Kind::Store);
+        let stock = Lane::new(RESOURCE, LaneKind::Store);
         let lanes = [rival_lanes(), nodes.clone(), vec![stock]].concat();
         Narrator {
             pen: Pen::new(title, lanes),
@@ -371,16 +371,16 @@ impl Narrator {
             if *lock_state == LockState::Down {
                 look.stop = Some(Stop::Dead);
             }
-            self.pen.look(&self.nodes[node], look);
+            self.pen.set_state(&self.nodes[node], look);
         }
 
         for client in WORKERS {
-            self.pen.look(&client.to_string(), self.look_of_worker(client));
+            self.pen.set_state(&client.to_string(), self.look_of_worker(client));
         }
         let believers = WORKERS.into_iter().filter(|it| self.workers[*it as usize].believes);
         show_believers(&mut self.pen, believers.collect());
 
-        self.pen.look(RESOURCE, stock_look(observed));
+        self.pen.set_state(RESOURCE, stock_look(observed));
         self.pen.fact("値", &observed.stock.to_string());
         self.stock = observed.stock;
     }

@@ -4,7 +4,7 @@
 //! 在庫は 100 個から始まり、A は 3 個、B は 5 個を引く。
 //! A だけが引けば 97 個、B だけなら 95 個、両方なら 92 個が残る。
 
-use chart::{Bar, Impact, Kind, Step, Stop, Timeline};
+use chart::{Bar, Impact, LaneKind, Stop, Timeline, TimelineStep};
 use history::WriteResult::{self, Accepted, Disconnected, Rejected};
 use history::{
     Event, Fault, Fence, LockState, Observation, Operation, Outcome, Topology, normalized,
@@ -160,7 +160,7 @@ fn a_write_loses_an_update_only_if_it_was_not_taken_from_the_current_stock() {
 }
 
 /// `event` のあとに、ノードが `lock_states`、行が `fence` と見えた手。
-fn drawn(event: Event, lock_states: &[LockState], fence: Option<Fence>) -> Step {
+fn drawn(event: Event, lock_states: &[LockState], fence: Option<Fence>) -> TimelineStep {
     let observed = Observation { lock_states: lock_states.to_vec(), stock: 100, fence };
     timeline(&[Operation { observed, ..operation(event, 100) }]).steps.remove(0)
 }
@@ -201,12 +201,12 @@ fn the_lanes_of_a_pool_are_its_connections() {
     let observed = Observation { lock_states: vec![LockState::Free; 2], stock: 100, fence: None };
     let lanes = Topology::Pool.timeline("履歴", &[Operation { observed, ..acquired(A) }]).lanes;
     let names: Vec<_> =
-        lanes.iter().filter(|it| it.kind == Kind::Service).map(|it| &it.name).collect();
+        lanes.iter().filter(|it| it.kind == LaneKind::Service).map(|it| &it.name).collect();
     assert_eq!(names, ["接続1", "接続2"]);
 }
 
 /// A が、`nodes` 台のすべてで取得に成功し、初めの `held` 台にキーが残っている手。
-fn granted(nodes: usize, held: usize) -> Step {
+fn granted(nodes: usize, held: usize) -> TimelineStep {
     let lock_states: Vec<_> = (0..nodes).map(|node| LockState::of(node < held)).collect();
     let event = Event::Acquired { client: A, token: None, votes: vec![Some(true); nodes] };
     drawn(event, &lock_states, None)

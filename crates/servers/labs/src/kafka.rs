@@ -3,7 +3,7 @@
 //! ロックを取得する代わりにパーティションを割り当てられ、同じ注文を 2 人が受け取るので、
 //! ほかの実験とは出来事が違う。
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State, Stop, TimeUnit, Timeline};
 use model_types::Client::{self, A, B};
 use model_types::{Deduction, Ledger, RESOURCE, rival_lanes, show_believers};
 use pinning::ChapterError;
@@ -93,7 +93,8 @@ impl Lab {
     /// この実験の履歴 `operations` の図。
     #[must_use]
     pub fn timeline(&self, operations: &[Operation]) -> Timeline {
-        let lanes = vec![Lane::new(PARTITION, Kind::Service), Lane::new(RESOURCE, Kind::Store)];
+        let lanes =
+            vec![Lane::new(PARTITION, LaneKind::Service), Lane::new(RESOURCE, LaneKind::Store)];
         let mut pen = Pen::new(self.title, [rival_lanes(), lanes].concat());
         let mut consumers = Consumers::default();
         for Operation { completed, event, observed, .. } in operations {
@@ -125,7 +126,7 @@ impl Lab {
         // データベースの位置を使うのは、レシピだけである。
         let note =
             if self.is_guarded { format!("次は {next_offset} 番") } else { String::new() };
-        pen.look(RESOURCE, State { note, ..State::idle(&stock.to_string()) });
+        pen.set_state(RESOURCE, State { note, ..State::idle(&stock.to_string()) });
         pen.fact("値", &stock.to_string());
     }
 }
@@ -228,7 +229,7 @@ impl Consumers {
                 (true, false) => State::hollow(""),
             };
             let stop = (self.paused == Some(client)).then_some(Stop::Paused);
-            pen.look(&client.to_string(), state.stopped(stop));
+            pen.set_state(&client.to_string(), state.stopped(stop));
         }
         show_believers(pen, [A, B].into_iter().filter(believes).collect());
 
@@ -236,6 +237,6 @@ impl Consumers {
             Some(name) => State::solid(&name).by(&name),
             None => State::idle("(なし)"),
         };
-        pen.look(PARTITION, partition);
+        pen.set_state(PARTITION, partition);
     }
 }

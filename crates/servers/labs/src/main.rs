@@ -77,7 +77,7 @@ fn misread(error: &clap::Error) -> anyhow::Error {
     // clap がどの引数かを示さなければ、名前は空のままにする。
     let which = error.get(ContextKind::InvalidArg).map(ToString::to_string).unwrap_or_default();
     // `--patience <PATIENCE>` の形で示されるので、最初の語だけを取る。
-    let which = chart::harmless(which.split(' ').next().unwrap_or_default());
+    let which = chart::escape_for_display(which.split(' ').next().unwrap_or_default());
     anyhow!("引数 {which} を読めないので、{COMMAND} --help で書き方を見る。")
 }
 
@@ -100,7 +100,7 @@ fn choose(name: &str) -> Result<Vec<&'static Lab>> {
     let chosen: Vec<&Lab> = labs::ALL.iter().filter(is_chosen).collect();
 
     // 入力をエラーメッセージに含めるので、端末に表示しても安全な文字列にする。
-    let name = chart::harmless(name);
+    let name = chart::escape_for_display(name);
     let products = Product::ALL.map(Product::name).join("、");
     ensure!(!chosen.is_empty(), "{name} という実験はないので、{products} から選ぶ。");
     Ok(chosen)

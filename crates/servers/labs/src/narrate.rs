@@ -1,6 +1,6 @@
 //! 実験の図。[`history`] の図は製品を知らないので、製品に固有の出来事を、ここで言い換える。
 
-use chart::{Bar, Step, Timeline};
+use chart::{Bar, Timeline, TimelineStep};
 use history::{Event, LockState, Operation, Topology};
 
 use crate::lab::{Lab, Lock, Product, Scenario};
@@ -27,7 +27,7 @@ impl Lab {
     }
 }
 
-fn reword_redis(scenario: Scenario, operation: &Operation, step: &mut Step) {
+fn reword_redis(scenario: Scenario, operation: &Operation, step: &mut TimelineStep) {
     // Redlock は、一部のノードが受理しても、過半数に届かなければ失敗する。
     if matches!(&operation.event, Event::Busy(_, votes) if votes.contains(&Some(true))) {
         step.words.push_str("過半数に届かないので、書いたキーをすぐに解放した。");
@@ -41,14 +41,14 @@ fn reword_redis(scenario: Scenario, operation: &Operation, step: &mut Step) {
     }
 }
 
-fn reword_database(operation: &Operation, step: &mut Step) {
+fn reword_database(operation: &Operation, step: &mut TimelineStep) {
     if operation.event == Event::Expired {
         "サーバーが A のロックの接続を切り、ロックが空いた。".clone_into(&mut step.words);
         relabel(step, "接続を切断");
     }
 }
 
-fn reword_consul(scenario: Scenario, operation: &Operation, step: &mut Step) {
+fn reword_consul(scenario: Scenario, operation: &Operation, step: &mut TimelineStep) {
     match operation.event {
         Event::Expired if scenario == Scenario::PauseAndReap => {
             "A のセッションが失効し、キーが削除された。".clone_into(&mut step.words);
@@ -63,7 +63,7 @@ fn reword_consul(scenario: Scenario, operation: &Operation, step: &mut Step) {
 }
 
 /// 手の名前と、すべての印を `label` にする。
-fn relabel(step: &mut Step, label: &str) {
+fn relabel(step: &mut TimelineStep, label: &str) {
     label.clone_into(&mut step.action);
     for mark in &mut step.marks {
         label.clone_into(&mut mark.label);

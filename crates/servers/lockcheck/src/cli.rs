@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use chart::harmless;
+use chart::escape_for_display;
 use clap::error::ContextKind::{self, InvalidArg, PriorArg};
 use clap::error::ErrorKind::*;
 use clap::{Args, Parser, value_parser};
@@ -131,8 +131,9 @@ pub(crate) fn refusal(error: &clap::Error) -> String {
     // エラーの種類によっては、ない項目がある。ない項目は、空の文字列にする。
     let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
     // clap は `--ttl <TTL>` のように書き、複数あればコンマでつなぐ。最初の名前だけを使う。
-    let name = |kind| harmless(context(kind).split([' ', ',']).next().unwrap_or_default());
-    let value = harmless(&context(ContextKind::InvalidValue));
+    let name =
+        |kind| escape_for_display(context(kind).split([' ', ',']).next().unwrap_or_default());
+    let value = escape_for_display(&context(ContextKind::InvalidValue));
     let culprit = name(InvalidArg);
 
     // 英字の名前には、続く助詞との間の空白も含めておく。

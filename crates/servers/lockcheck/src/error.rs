@@ -4,7 +4,7 @@ use std::io;
 
 use harness::sandbox;
 
-/// エラーメッセージに引く長さの上限(文字)。例外の文が収まるよう、`chart::harmless` より長い。
+/// エラーメッセージに引く長さの上限(文字)。例外の文が収まるよう、`chart::escape_for_display` より長い。
 const LONGEST_QUOTE: usize = 180;
 
 pub(crate) type Result<T> = std::result::Result<T, Error>;
@@ -129,12 +129,12 @@ fn aside(output: &str) -> String {
 /// `text` を端末に出せる形にする。[`LONGEST_QUOTE`] を超える分は省く。
 pub(crate) fn printable(text: &str) -> String {
     let mut quoted = String::new();
-    // `harmless` は長い文字列を切り詰めるので、1 文字ずつ渡す。
+    // `escape_for_display` は長い文字列を切り詰めるので、1 文字ずつ渡す。
     for character in text.chars() {
         if quoted.chars().count() >= LONGEST_QUOTE {
             return quoted + "…";
         }
-        quoted += &chart::harmless(&character.to_string());
+        quoted += &chart::escape_for_display(&character.to_string());
     }
     quoted
 }

@@ -175,7 +175,7 @@ impl Server {
 
     /// サーバーが終了していないことを確かめる。
     /// 時間を測っている実行が呼ぶので、ほかが使用中なら待たない。
-    pub(crate) fn glance(&self) -> Result<()> {
+    pub(crate) fn try_check(&self) -> Result<()> {
         // 確かめられなかった分は、次の呼び出しで確かめる。
         if let Ok(mut customs) = self.customs.try_lock() {
             customs.iter_mut().try_for_each(Custom::check)?;

@@ -9,11 +9,11 @@ use crate::adapter::Adapter;
 use crate::case::word;
 use crate::error::{Error, printable};
 use crate::scripts::{TRY, waiting};
-use crate::trial::{DELIVERY, Step, Stop, Trial};
+use crate::trial::{DELIVERY, Stop, Trial, TrialResult};
 
 impl Trial<'_> {
     /// どのアダプターにも要ること(取得できる、プロキシを通る、拒否を返す、止められる)を確かめる。
-    pub(crate) fn examine(&mut self) -> Step {
+    pub(crate) fn examine(&mut self) -> TrialResult {
         // 場合の名前を空にした実行は、途中で判定されない(`Trial::stop_if_over`)。
         self.begin(Scenario::Basic, "", &[A, B])?;
 
@@ -39,7 +39,7 @@ impl Trial<'_> {
     }
 
     /// 宣言したことを 1 つずつさせる。書き忘れを、ライブラリの不合格にしないためである。
-    pub(crate) fn audit(&mut self) -> Step {
+    pub(crate) fn audit(&mut self) -> TrialResult {
         // ロックを失うと使えなくなるライブラリもあるので、`lost` は最後にする。
         for capability in [Renew, Check, Read, Write, Reenter, Wait, Cancel, Threads, Lost] {
             if !self.can(capability) {
@@ -60,7 +60,7 @@ impl Trial<'_> {
 
     /// A に取得し直させてから、`capability` を試す。
     /// ロックの正しさではなく、実行した形跡だけを見る。
-    fn performs(&mut self, capability: Capability) -> Step<bool> {
+    fn performs(&mut self, capability: Capability) -> TrialResult<bool> {
         self.wind_down()?;
         self.obtain(A)?;
         match capability {
@@ -84,13 +84,13 @@ impl Trial<'_> {
     }
 
     /// A の `op` が、エラーにならないか。
-    fn answers(&mut self, op: Op) -> Step<bool> {
+    fn answers(&mut self, op: Op) -> TrialResult<bool> {
         self.call(A, op)?;
         Ok(!self.has_failed(A))
     }
 
     /// 使用中のロックを待つ取得が、すぐには失敗しないか。
-    fn waits(&mut self) -> Step<bool> {
+    fn waits(&mut self) -> TrialResult<bool> {
         // TTL の 1 割より早く失敗した取得は、待たなかったとみなす。
         let soon = self.now() + self.ttl() / 10;
         self.send(B, waiting(self.ttl()));
@@ -104,7 +104,7 @@ impl Trial<'_> {
     }
 
     /// キャンセルと、その相手の取得が、待つ時間の終わりより前に戻るか。
-    fn cancels(&mut self) -> Step<bool> {
+    fn cancels(&mut self) -> TrialResult<bool> {
         // 待つ時間を応答の上限の 2 倍にして、タイムアウトをキャンセルと取り違えないようにする。
         let acquire = if self.can(Wait) { waiting(2 * self.bound()) } else { TRY };
         let of = self.send(B, acquire);
@@ -114,7 +114,7 @@ impl Trial<'_> {
     }
 
     /// 別のスレッドの B が待っている間に、A の解放が実行されるか。
-    fn overtakes(&mut self) -> Step<bool> {
+    fn overtakes(&mut self) -> TrialResult<bool> {
         // この筋書きの間だけ、B の操作は A のプロセスに届く。
         self.run.scenario = Scenario::Threads;
         self.send(B, waiting(self.bound()));
@@ -129,7 +129,7 @@ impl Trial<'_> {
     }
 
     /// B にロックを奪われた A が、失ったと知らせるか。
-    fn tells(&mut self) -> Step<bool> {
+    fn tells(&mut self) -> TrialResult<bool> {
         self.silence()?;
         let is_taken = self.probe(B, 2 * self.lapse())?;
         self.heal(A)?;
@@ -141,7 +141,7 @@ impl Trial<'_> {
 
     /// 使用中のロックの取得を、`is_final` な応答が返るまで `client` に試させる。
     /// 待ち続けることと、エラーで終わることは認めない。
-    fn challenge(&mut self, client: Client, is_final: fn(Answer) -> bool) -> Step<Answer> {
+    fn challenge(&mut self, client: Client, is_final: fn(Answer) -> bool) -> TrialResult<Answer> {
         match self.acquire_until(client, is_final) {
             Err(Stop::Failed(Error::NoReply(_))) => Err(Error::Blocks.into()),
             Ok(reply) if reply.r == Answer::Unknown => {
@@ -155,7 +155,7 @@ impl Trial<'_> {
     ///
     /// プロセスグループを抜けたアダプターは、止めても落としても動き続けるので、
     /// 正しいロックも空かないように見える。
-    fn require_stoppable(&mut self) -> Step {
+    fn require_stoppable(&mut self) -> TrialResult {
         self.inject_client_fault(A, Fault::Pause, None)?;
         // 孫のプロセスのスレッドは少し遅れて止まることがあるので、応答があれば、
         // 間を置いてもう一度確かめる。
@@ -173,7 +173,11 @@ impl Trial<'_> {
 
     /// `is_expected` な応答が返るまで、上限まで取得を試し、最後の応答を返す。
     /// 起動の直後は取得させないサーバーもある。
-    fn acquire_until(&mut self, client: Client, is_expected: fn(Answer) -> bool) -> Step<Reply> {
+    fn acquire_until(
+        &mut self,
+        client: Client,
+        is_expected: fn(Answer) -> bool,
+    ) -> TrialResult<Reply> {
         let deadline = self.now() + self.bound();
         loop {
             // 送った時刻で決める。応答の時刻では、1 回の遅れだけで、やり直さずにあきらめてしまう。

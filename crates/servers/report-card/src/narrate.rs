@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline, harmless};
+use chart::{Effect, Lane, LaneKind, Pen, State, Stop, TimeUnit, Timeline, escape_for_display};
 use model_types::{Client, Clients, rival_lanes, show_believers};
 
 use crate::finding::{Finding, Problem};
@@ -124,8 +124,8 @@ impl Narrator {
         let appears = |client: &Client| rows.iter().any(|it| it.is_by(*client));
         let clients: Vec<_> = Client::ALL.into_iter().filter(appears).collect();
         // レーンは、帯、クライアント、サーバーの順に並べる。
-        let band = rival_lanes().into_iter().filter(|lane| lane.kind == Kind::Band);
-        let server = Lane::new(SERVER, Kind::Service).short("ロック");
+        let band = rival_lanes().into_iter().filter(|lane| lane.kind == LaneKind::Band);
+        let server = Lane::new(SERVER, LaneKind::Service).short("ロック");
         let lanes = band.chain(clients.iter().map(|it| it.lane())).chain([server]).collect();
         Narrator {
             pen: Pen::new(title, lanes),
@@ -142,7 +142,8 @@ impl Narrator {
         for &client in &self.clients {
             let state =
                 if self.believers.has(client) { State::hollow("") } else { State::default() };
-            self.pen.look(&client.to_string(), state.stopped(self.stops.get(&client).copied()));
+            self.pen
+                .set_state(&client.to_string(), state.stopped(self.stops.get(&client).copied()));
         }
         show_believers(&mut self.pen, self.believers);
         self.pen.end(microseconds / 1000);
@@ -337,7 +338,7 @@ fn command_name(request: &str) -> &str {
 
 /// アダプターの書いた文字を、図に引ける形にする。「…」は端末によって幅が違うので使わない。
 fn printable(text: &str) -> String {
-    harmless(text).replace('…', "...")
+    escape_for_display(text).replace('…', "...")
 }
 
 /// 図の印と、文の中での、操作の名前。

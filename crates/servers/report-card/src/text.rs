@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use chart::harmless;
+use chart::escape_for_display;
 use unicode_width::UnicodeWidthStr as _;
 
 use crate::card::Mark::{self, *};
@@ -107,7 +107,7 @@ impl Card {
     /// 「成績表: redis-py 6.4.0」のような題。
     #[must_use]
     pub fn title(&self) -> String {
-        let library = harmless(&self.subject.ready.library);
+        let library = escape_for_display(&self.subject.ready.library);
         if library.is_empty() { "成績表".to_owned() } else { format!("成績表: {library}") }
     }
 
@@ -119,7 +119,7 @@ impl Card {
             Kind::Auto => "自動で延長するリース",
             Kind::Session => "セッション",
         };
-        let terms = format!("{kind}、TTL {} ms、{}", ready.ttl_ms, harmless(server));
+        let terms = format!("{kind}、TTL {} ms、{}", ready.ttl_ms, escape_for_display(server));
         format!("{}\n{terms}、{date}、lockcheck {version}\n\n", self.title())
     }
 

@@ -7,7 +7,7 @@
 
 use std::fmt::Debug;
 
-use model_check::{Broken, Model, Monitor};
+use model_check::{Model, Monitor, Violations};
 use stateright::Checker as _;
 
 /// stateright に渡す、ただ 1 つの性質の名前。
@@ -74,7 +74,7 @@ where
 
         // この手で起きたことをモニターに見せ、確かめる性質が破れたかだけを残す。
         let mut memory = watched.memory.clone();
-        let mut violations = Broken::NONE;
+        let mut violations = Violations::NONE;
         for event in &events {
             self.monitor.observe(&mut memory, event, &mut violations);
         }

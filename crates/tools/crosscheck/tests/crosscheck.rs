@@ -2,7 +2,7 @@
 
 use crosscheck::{Compared, count};
 use explore::model::{Design, Properties, Property, Shop};
-use model_check::{End, check};
+use model_check::{StopReason, check};
 
 #[test]
 #[ignore = "2 つの検査器で探索する"]
@@ -11,7 +11,7 @@ fn weekly_both_count_the_same_states_and_find_counterexamples_of_the_same_length
     for model in Design::ALL.into_iter().flat_map(both) {
         let compared = |property| count(Compared { model, monitor: Properties, property });
         let ours = check(&model, &Properties, 1_000_000, |_| false);
-        assert_eq!(ours.end, End::Complete, "{model:?}");
+        assert_eq!(ours.end, StopReason::Complete, "{model:?}");
         let theirs = compared(None);
         assert_eq!((ours.states, ours.depth), (theirs.states, theirs.depth), "{model:?}");
         for property in [Property::OneBeliever, Property::NeverGoBack, Property::NoLostUpdate] {

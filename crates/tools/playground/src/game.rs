@@ -2,8 +2,10 @@
 
 use std::fmt::Display;
 
-use chart::{Effect, Impact, Step, Timeline};
-use model_check::{Broken, End, Milestone, Model, Monitor, Narrate, NotEnabled, Report, check};
+use chart::{Effect, Impact, Timeline, TimelineStep};
+use model_check::{
+    Milestone, Model, Monitor, Narrate, NotEnabled, Report, StopReason, Violations, check,
+};
 use serde::Serialize;
 
 /// 1 回の探索で調べる状態の数の上限。ブラウザで待てる長さから決めた。
@@ -156,7 +158,7 @@ pub struct Position {
 }
 
 /// ある局面から先を探索した結論。
-pub(crate) enum Conclusion {
+pub(crate) enum SearchResult {
     /// この名前の手を続ければ破れる。これより短い手順はない
     Breakable(Vec<String>),
     /// どの手を続けても破れない。どの順序でも済まない処理があれば、それを述べる言葉を持つ
@@ -176,7 +178,7 @@ pub(crate) trait Game {
     /// `keys` を打ったところまでの図。読者の 1 手が、図の 1 手になる。
     fn timeline(&self, keys: &[String]) -> Result<Timeline, NotEnabled>;
     /// 結論と、調べた状態の数。
-    fn search(&self, keys: &[String]) -> (Conclusion, usize);
+    fn search(&self, keys: &[String]) -> (SearchResult, usize);
     /// 初期状態から起こりうる状態の数。性質が破れた先も数える。[`SEARCH_LIMIT`] を超えれば `None`。
     fn state_count(&self) -> Option<usize>;
 }
@@ -200,8 +202,8 @@ struct Puzzle<M, W> {
 
 impl<M: Interactive, W: Monitor<M::Event>> Puzzle<M, W> {
     /// `keys` の手を、選べないものに当たるまで実行する。
-    fn replay(&self, keys: &[String]) -> Played<'_, M, W> {
-        let mut run = Played {
+    fn replay(&self, keys: &[String]) -> PuzzleState<'_, M, W> {
+        let mut run = PuzzleState {
             puzzle: self,
             state: self.model.start(),
             memory: self.monitor.start(),
@@ -268,34 +270,36 @@ impl<M: Interactive, W: Monitor<M::Event>> Game for Puzzle<M, W> {
         Ok(timeline)
     }
 
-    fn search(&self, keys: &[String]) -> (Conclusion, usize) {
+    fn search(&self, keys: &[String]) -> (SearchResult, usize) {
         let run = self.replay(keys);
         // もう破れていれば、続ける手も、調べる状態もない。
         if run.broken.is_some() {
-            return (Conclusion::Breakable(Vec::new()), 0);
+            return (SearchResult::Breakable(Vec::new()), 0);
         }
-        let wanted: Broken = self.goals.iter().map(|(property, _)| *property).collect();
+        let wanted: Violations = self.goals.iter().map(|(property, _)| *property).collect();
         let report = run.explore(wanted);
         // 破れた状態の手を試し終えると止まるので、見つかった手順は、どれも同じ長さである。
         let conclusion = match wanted.iter().find_map(|property| report.path(property)) {
             Some(path) => {
-                Conclusion::Breakable(path.iter().map(|it| self.model.key(*it)).collect())
+                SearchResult::Breakable(path.iter().map(|it| self.model.key(*it)).collect())
             }
-            None if report.end == End::Complete => Conclusion::Unbreakable(report.stalled()),
-            None => Conclusion::Unknown,
+            None if report.end == StopReason::Complete => {
+                SearchResult::Unbreakable(report.stalled())
+            }
+            None => SearchResult::Unknown,
         };
         (conclusion, report.states)
     }
 
     fn state_count(&self) -> Option<usize> {
         // 目標を空にすると、性質が破れても探索は止まらない。
-        let report = self.replay(&[]).explore(Broken::NONE);
-        if report.end == End::Complete { Some(report.states) } else { None }
+        let report = self.replay(&[]).explore(Violations::NONE);
+        if report.end == StopReason::Complete { Some(report.states) } else { None }
     }
 }
 
 /// 途中まで実行した [`Puzzle`]。この局面を初期状態とするモデルとモニターでもある。
-struct Played<'a, M: Interactive, W: Monitor<M::Event>> {
+struct PuzzleState<'a, M: Interactive, W: Monitor<M::Event>> {
     puzzle: &'a Puzzle<M, W>,
     state: M::State,
     /// モニターが、ここまでの出来事から覚えていること
@@ -315,9 +319,9 @@ struct Turn<A> {
     now: Option<u64>,
 }
 
-impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
+impl<M: Interactive, W: Monitor<M::Event>> PuzzleState<'_, M, W> {
     /// この局面から先を、`wanted` の性質のどれかが破れるまで探索する。
-    fn explore(&self, wanted: Broken) -> Report<M::Action> {
+    fn explore(&self, wanted: Violations) -> Report<M::Action> {
         check(self, self, SEARCH_LIMIT, |broken| !broken.within(wanted).is_empty())
     }
 
@@ -347,7 +351,7 @@ impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
         model.step(&mut self.state, action, &mut events);
 
         // この手の出来事をモニターに見せる。目標でない性質は、破れても先へ進める。
-        let mut broken = Broken::NONE;
+        let mut broken = Violations::NONE;
         for event in &events {
             monitor.observe(&mut self.memory, event, &mut broken);
         }
@@ -358,7 +362,7 @@ impl<M: Interactive, W: Monitor<M::Event>> Played<'_, M, W> {
 }
 
 /// 元のモデルとの違いは、この局面から始まることと、読者に選ばせない手を打たないことである。
-impl<M: Interactive, W: Monitor<M::Event>> Model for Played<'_, M, W> {
+impl<M: Interactive, W: Monitor<M::Event>> Model for PuzzleState<'_, M, W> {
     type State = M::State;
     type Action = M::Action;
     type Event = M::Event;
@@ -386,14 +390,14 @@ impl<M: Interactive, W: Monitor<M::Event>> Model for Played<'_, M, W> {
     }
 }
 
-impl<M: Interactive, W: Monitor<M::Event>> Monitor<M::Event> for Played<'_, M, W> {
+impl<M: Interactive, W: Monitor<M::Event>> Monitor<M::Event> for PuzzleState<'_, M, W> {
     type Memory = W::Memory;
 
     fn start(&self) -> W::Memory {
         self.memory.clone()
     }
 
-    fn observe(&self, memory: &mut W::Memory, event: &M::Event, broken: &mut Broken) {
+    fn observe(&self, memory: &mut W::Memory, event: &M::Event, broken: &mut Violations) {
         self.puzzle.monitor.observe(memory, event, broken);
     }
 }
@@ -424,6 +428,6 @@ fn insert_silent(timeline: &mut Timeline, number: usize, shown: &Move, now: Opti
     } else {
         shown.words() + "。"
     };
-    let silent = Step { action: shown.words(), ..Step::at(time, &words) };
+    let silent = TimelineStep { action: shown.words(), ..TimelineStep::at(time, &words) };
     timeline.steps.insert(number.min(timeline.steps.len()), silent);
 }

@@ -24,9 +24,9 @@ use serde::Serialize;
 pub use game::{Cursor, Field, Listing, Move, Position};
 pub use level::{Level, Switch};
 pub use levels::LEVELS;
-pub use session::{Advice, Breach, DeadEnd, Discovery, Error, Session, Setting, Verdict, View};
+pub use session::{Advice, DeadEnd, Error, OtherHarm, Session, Setting, Verdict, View, Violation};
 pub use sliders::{Slider, all as sliders};
-pub use snapshot_format::{Knob, Role, Slide};
+pub use snapshot_format::{Knob, Role, SliderResult};
 
 /// ページからの要求に、JSON で答える。答えられなければ、`error` に理由の文が入る。
 ///
@@ -35,7 +35,7 @@ pub use snapshot_format::{Knob, Role, Slide};
 /// | `view アドレス` | [`View`] | しない |
 /// | `advise アドレス` | [`Advice`] | する |
 /// | `judge アドレス` | [`Verdict`] | する |
-/// | `slide 名前 値 値` | [`Slide`] | しない |
+/// | `slide 名前 値 値` | [`SliderResult`] | しない |
 /// | `cover アドレス` | [`cover::Scene`] | しない |
 /// | `verdict-write 結果`、`verdict-read 結果` | [`cover::Judgement`] | しない |
 #[must_use]
@@ -51,8 +51,8 @@ pub fn answer(request: &str) -> String {
         "verdict-read" => cover::verdict(cover::Task::READ, rest).and_then(|it| json(&it)),
         _ => Err(Error::UnknownRequest),
     };
-    // `Refusal` は文字列を 1 つ持つだけなので、JSON にするのに失敗することはない。
-    reply.or_else(|error| json(&Refusal { error: error.to_string() })).unwrap_or_default()
+    // `ErrorReply` は文字列を 1 つ持つだけなので、JSON にするのに失敗することはない。
+    reply.or_else(|error| json(&ErrorReply { error: error.to_string() })).unwrap_or_default()
 }
 
 /// 答えを JSON にする。失敗は、図にできないときと同じ文で読者に伝える。
@@ -62,6 +62,6 @@ fn json(reply: &impl Serialize) -> Result<String, Error> {
 
 /// 答えられない要求に返す JSON。
 #[derive(Serialize)]
-struct Refusal {
+struct ErrorReply {
     error: String,
 }

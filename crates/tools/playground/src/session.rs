@@ -6,7 +6,7 @@ use serde::Serialize;
 use snapshot_format::Role;
 
 use crate::address::{Address, MAX_MOVES};
-use crate::game::{Conclusion, Game, Move, Position, SEARCH_LIMIT, first_harm};
+use crate::game::{Game, Move, Position, SEARCH_LIMIT, SearchResult, first_harm};
 use crate::level::{Level, Settings};
 
 /// 要求に答えられない理由。アドレスは誰が書いたか分からないので、文には引用しない。
@@ -54,9 +54,9 @@ pub struct View {
     /// 性質が破れていないのに選べる手がないとき、その理由の文
     pub stuck: Option<String>,
     /// 破れた性質
-    pub breach: Option<Breach>,
+    pub breach: Option<Violation>,
     /// 目標の性質が破れないうちに起きた、別の害
-    pub discovery: Option<Discovery>,
+    pub discovery: Option<OtherHarm>,
     /// 横に描いた図の SVG
     pub across: String,
     /// 縦に描いた図の SVG
@@ -79,7 +79,7 @@ pub struct Setting {
 
 /// 目標の性質が破れたこと。
 #[derive(Debug, PartialEq, Serialize)]
-pub struct Breach {
+pub struct Violation {
     /// 破れた手の番号。1 から数える
     pub step: usize,
     /// どの手でどの性質が破れ、何が起きたかを述べる文
@@ -88,7 +88,7 @@ pub struct Breach {
 
 /// 目標ではない害を、読者が起こしたこと。パズルは、そのまま続けられる。
 #[derive(Debug, PartialEq, Serialize)]
-pub struct Discovery {
+pub struct OtherHarm {
     /// 何が起きたかを述べる文
     pub sentence: String,
     /// その害を扱うページの、拡張子を除いた名前
@@ -200,7 +200,7 @@ impl Session {
             // アドレスでは、最初の手の前に `/` を、手と手の間に `.` を書く。
             next: format!("{}{}", self.address, if step == 0 { '/' } else { '.' }),
             stuck: why_stuck(&position),
-            breach: position.broken.map(|name| Breach { step, sentence: sentence(name) }),
+            breach: position.broken.map(|name| Violation { step, sentence: sentence(name) }),
             discovery: discovery(&timeline).filter(|_| position.broken.is_none()),
             position,
             across: timeline.horizontal(),
@@ -216,12 +216,12 @@ impl Session {
         let (conclusion, _) = self.game.search(&self.address.keys);
         match conclusion {
             // 壊せる手順はあるが、手数の上限までに打ち終えられない。
-            Conclusion::Breakable(path) if self.address.keys.len() + path.len() > MAX_MOVES => {
+            SearchResult::Breakable(path) if self.address.keys.len() + path.len() > MAX_MOVES => {
                 hint_only(too_long())
             }
-            Conclusion::Breakable(path) => self.hints(&path),
-            Conclusion::Unknown => hint_only(gave_up()),
-            Conclusion::Unbreakable(_) => match self.dead_end() {
+            SearchResult::Breakable(path) => self.hints(&path),
+            SearchResult::Unknown => hint_only(gave_up()),
+            SearchResult::Unbreakable(_) => match self.dead_end() {
                 Some(end) => Advice { dead_end: Some(end.clone()), ..hint_only(end.sentence) },
                 None => hint_only("この設定は、範囲の中のどの順序でも壊せない。".to_owned()),
             },
@@ -236,12 +236,12 @@ impl Session {
         let undecided =
             Verdict { holds: false, states, par: None, attack: None, sentence: gave_up() };
         match conclusion {
-            Conclusion::Unknown => undecided,
-            Conclusion::Unbreakable(Some(stalled)) => Verdict {
+            SearchResult::Unknown => undecided,
+            SearchResult::Unbreakable(Some(stalled)) => Verdict {
                 sentence: format!("壊せないが、どの順序でも{stalled}。"),
                 ..undecided
             },
-            Conclusion::Unbreakable(None) => {
+            SearchResult::Unbreakable(None) => {
                 let states = grouped(states);
                 let goals = self.game.goals().join("」「");
                 let sentence = format!(
@@ -250,7 +250,7 @@ impl Session {
                 );
                 Verdict { holds: true, sentence, ..undecided }
             }
-            Conclusion::Breakable(path) => {
+            SearchResult::Breakable(path) => {
                 let subject = if self.level.role == Role::Defend {
                     "この設計は"
                 } else {
@@ -314,7 +314,7 @@ impl Session {
     fn dead_end(&self) -> Option<DeadEnd> {
         let keys = &self.address.keys;
         let is_lost = |count: &usize| {
-            matches!(self.game.search(&keys[..*count]), (Conclusion::Unbreakable(_), _))
+            matches!(self.game.search(&keys[..*count]), (SearchResult::Unbreakable(_), _))
         };
         // 手がなければ、呼び出し元が初期状態を探索したばかりなので、やり直さない。
         if keys.is_empty() || is_lost(&0) {
@@ -361,7 +361,7 @@ fn dropped_notice(asked: &Address, named: &[(String, String)], count: usize) -> 
 }
 
 /// `timeline` に印のある害。図から読むので、どのモデルのパズルでも同じように見つかる。
-fn discovery(timeline: &Timeline) -> Option<Discovery> {
+fn discovery(timeline: &Timeline) -> Option<OtherHarm> {
     // ほかの害は、読者が章の規則を書き換えたときにだけ起きる。
     let pages = [
         (HarmKind::LostUpdate, "read-modify-write"),
@@ -371,7 +371,7 @@ fn discovery(timeline: &Timeline) -> Option<Discovery> {
     let harm = first_harm(timeline)?;
     let page = pages.into_iter().find(|(kind, _)| kind.matches(harm)).map(|(_, page)| page);
     let sentence = format!("{}。このパズルの目標とは別の害である。", timeline.outcome);
-    Some(Discovery { sentence, page })
+    Some(OtherHarm { sentence, page })
 }
 
 /// 保証が破れないまま、選べる手がなくなっていれば、その理由。

@@ -213,7 +213,7 @@ fn read_sections(
     let (appendix, references) = read_appendix(folder, home, pages, reference_group)?;
 
     let mut reader =
-        Reader { folder, medium, figures, appendix, home, pages, sections: Vec::new() };
+        BookBuilder { folder, medium, figures, appendix, home, pages, sections: Vec::new() };
     reader.about(&pages[0])?;
     for group in spine {
         reader.group(group)?;
@@ -255,7 +255,7 @@ fn read_appendix(
 }
 
 /// ページを目次の順に読んで、`sections` に足していくもの。
-struct Reader<'a> {
+struct BookBuilder<'a> {
     folder: &'a Path,
     medium: Medium,
     figures: &'a Figures,
@@ -267,7 +267,7 @@ struct Reader<'a> {
     sections: Vec<Section>,
 }
 
-impl Reader<'_> {
+impl BookBuilder<'_> {
     /// 「この本について」。`legend` は、図と表の読み方である。
     fn about(&mut self, legend: &Html) -> Result<()> {
         let main = first(legend.root_element(), "main")?;
@@ -352,7 +352,7 @@ impl Reader<'_> {
 
     /// 深さ `depth` のページ `page` を書き直す [`Writer`]。答えは、`answers` に取り分けさせる。
     fn writer<'a>(&'a self, page: &'a str, depth: usize, answers: &'a mut Answers) -> Writer<'a> {
-        let Reader { medium, figures, appendix, .. } = self;
+        let BookBuilder { medium, figures, appendix, .. } = self;
         Writer { page, depth, medium: *medium, figures, appendix, answers, across: false }
     }
 

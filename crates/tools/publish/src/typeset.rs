@@ -30,7 +30,7 @@ const TALLEST: usize = 24;
 
 /// HTML の中の、目に見える 1 文字。
 #[derive(Clone, Copy)]
-struct Letter {
+struct VisibleChar {
     /// HTML の先頭からのバイト数
     offset: usize,
     value: char,
@@ -45,7 +45,7 @@ fn is_wide(letter: char) -> bool {
 }
 
 /// 全角の文字を含むか。
-fn has_japanese(letters: &[Letter]) -> bool {
+fn has_japanese(letters: &[VisibleChar]) -> bool {
     letters.iter().any(|it| is_wide(it.value))
 }
 
@@ -70,7 +70,7 @@ pub(crate) fn japanese(html: &str) -> String {
 }
 
 /// 段落やセルごとの、目に見える文字。中身を変えない要素は、英字の 1 文字として数える。
-fn runs(html: &str) -> Vec<Vec<Letter>> {
+fn runs(html: &str) -> Vec<Vec<VisibleChar>> {
     let mut runs = Vec::new();
     let mut run = Vec::new();
     let mut at = 0;
@@ -78,7 +78,7 @@ fn runs(html: &str) -> Vec<Vec<Letter>> {
         let rest = &html[at..];
         if first != '<' {
             let (value, length) = entity(rest).unwrap_or((first, first.len_utf8()));
-            run.push(Letter { offset: at, value });
+            run.push(VisibleChar { offset: at, value });
             at += length;
             continue;
         }
@@ -86,7 +86,7 @@ fn runs(html: &str) -> Vec<Vec<Letter>> {
         let name = tag_name(rest);
         // 中身を変えない要素は、終了タグまでを `x` の 1 文字で代える。
         if VERBATIM.contains(&name) {
-            run.push(Letter { offset: at, value: 'x' });
+            run.push(VisibleChar { offset: at, value: 'x' });
             at += length_through(rest, &format!("</{name}>"));
             continue;
         }
@@ -117,17 +117,17 @@ fn length_through(html: &str, end: &str) -> usize {
 }
 
 /// `at` 番目の文字の、前の文字。段落の外は、改行とみなす。
-fn before(run: &[Letter], at: usize) -> char {
+fn before(run: &[VisibleChar], at: usize) -> char {
     run[..at].last().map_or('\n', |it| it.value)
 }
 
 /// `at` 番目の文字の、次の文字。
-fn after(run: &[Letter], at: usize) -> char {
+fn after(run: &[VisibleChar], at: usize) -> char {
     run.get(at + 1).map_or('\n', |it| it.value)
 }
 
 /// `"` で囲まれていない文字と、その番号。囲まれたところは英文の引用なので、変えない。
-fn unquoted(run: &[Letter]) -> Vec<(usize, Letter)> {
+fn unquoted(run: &[VisibleChar]) -> Vec<(usize, VisibleChar)> {
     let mut letters = Vec::new();
     let mut is_quoted = false;
     for (at, letter) in run.iter().enumerate() {
@@ -141,10 +141,10 @@ fn unquoted(run: &[Letter]) -> Vec<(usize, Letter)> {
 }
 
 /// 和文の補足を囲む丸括弧を、全角にする。
-fn widen_parentheses(run: &[Letter], edits: &mut Edits) {
+fn widen_parentheses(run: &[VisibleChar], edits: &mut Edits) {
     // まだ閉じていない、開き括弧の番号。
     let mut opened = Vec::new();
-    for (at, Letter { offset, value }) in unquoted(run) {
+    for (at, VisibleChar { offset, value }) in unquoted(run) {
         if value == '(' {
             opened.push(at);
         }
@@ -165,8 +165,8 @@ fn widen_parentheses(run: &[Letter], edits: &mut Edits) {
 }
 
 /// 和文の近くにあるコロンと、続く空白を、全角のコロンにする。
-fn widen_colons(run: &[Letter], edits: &mut Edits) {
-    for (at, Letter { offset, value }) in unquoted(run) {
+fn widen_colons(run: &[VisibleChar], edits: &mut Edits) {
+    for (at, VisibleChar { offset, value }) in unquoted(run) {
         let nearby = at.saturating_sub(NEARBY)..run.len().min(at + NEARBY + 1);
         if value == ':' && after(run, at) == ' ' && has_japanese(&run[nearby]) {
             edits.insert(offset, "：");
@@ -176,8 +176,8 @@ fn widen_colons(run: &[Letter], edits: &mut Edits) {
 }
 
 /// 数と助数詞の間の空白を、行を変えない空白にする。
-fn tie_counters(run: &[Letter], edits: &mut Edits) {
-    for (at, Letter { offset, value }) in unquoted(run) {
+fn tie_counters(run: &[VisibleChar], edits: &mut Edits) {
+    for (at, VisibleChar { offset, value }) in unquoted(run) {
         if value == ' ' && is_counted(before(run, at), after(run, at)) {
             edits.insert(offset, "\u{a0}");
         }
@@ -191,10 +191,10 @@ fn is_counted(before: char, after: char) -> bool {
 }
 
 /// 括弧が和文の補足か。`flock(2)` のような名前、SQL の値、式の括弧は違う。
-fn is_aside(before: char, inside: &[Letter], after: char) -> bool {
+fn is_aside(before: char, inside: &[VisibleChar], after: char) -> bool {
     // 英字に続く `()` や `(2)` は、関数やマニュアルの名前の一部である。
-    let is_name =
-        before.is_ascii_alphabetic() && matches!(inside, [] | [Letter { value: '0'..='9', .. }]);
+    let is_name = before.is_ascii_alphabetic()
+        && matches!(inside, [] | [VisibleChar { value: '0'..='9', .. }]);
     // 式では `(a + 1) × 2` のように空白が続き、SQL の値には引用符がある。
     let is_formula = after == ' ' || inside.iter().any(|it| it.value == '\'');
     // 中身が英語でも、和文に接していれば補足である。

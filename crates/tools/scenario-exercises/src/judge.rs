@@ -1,7 +1,7 @@
 //! 答えの筋書きを、誤ったプログラムと章のプログラムで実行する。
 
 use chart::{Effect, Impact};
-use track::engine::{Finding, Line, Script, Setup, Story};
+use track::engine::{Finding, Line, Script, Setup, Trace};
 use track::judge::STEPS;
 use track_chart::{Timeline, draw};
 
@@ -22,14 +22,14 @@ impl Exercise {
     }
 
     pub(crate) fn judge(&self, answer: &str) -> Verdict {
-        let (story, written) = match self.play_wrong(answer) {
+        let (trace, written) = match self.play_wrong(answer) {
             Ok(played) => played,
             Err(report) => return Verdict::Failed(report),
         };
         let goal = &self.goal;
-        let report = format!("同僚のプログラム\n{}", self.text(&self.draw(&story), written));
+        let report = format!("同僚のプログラム\n{}", self.text(&self.draw(&trace), written));
         let is_goal = |(_, it): &_| matches!(it, Finding::Harm(harm) if (goal.is_met_by)(harm));
-        if !story.findings().iter().any(is_goal) {
+        if !trace.findings().iter().any(is_goal) {
             return Verdict::Failed(format!(
                 "{report}✗ 起こしたい{}は、まだ起きていない。",
                 goal.name
@@ -69,24 +69,24 @@ impl Exercise {
 
     /// 最後までの実行と、そのうち答えの行が進めた手の数。
     /// エラーは、起こせない手までの時系列と、その行を指す文である。
-    fn play_wrong(&self, answer: &str) -> Result<(Story, usize), String> {
+    fn play_wrong(&self, answer: &str) -> Result<(Trace, usize), String> {
         let mut script = Script::new(&self.wrong, Setup::STORY.ttl);
         for line in Line::all(answer) {
             let played = line.action().and_then(|it| script.play(it).map_err(|it| it.to_string()));
             if let Err(reason) = played {
-                let drawn = self.draw(&script.story(""));
+                let drawn = self.draw(&script.trace(""));
                 let so_far = Timeline { outcome: String::new(), ..drawn };
                 let so_far = so_far.text_until(so_far.len());
                 return Err(format!("ここまでの時系列\n{so_far}✗ {}", line.blame(&reason)));
             }
         }
-        let written = self.draw(&script.story("")).len();
+        let written = self.draw(&script.trace("")).len();
         script.finish();
-        Ok((script.story(""), written))
+        Ok((script.trace(""), written))
     }
 
     /// 筋書きは誤ったプログラムに合わせてあるので、こちらで起こせない手は飛ばし、そう述べる行も返す。
-    fn play_own(&self, answer: &str) -> (Story, String) {
+    fn play_own(&self, answer: &str) -> (Trace, String) {
         let mut script = Script::new(&self.own, Setup::STORY.ttl);
         let mut skipped = Vec::new();
         for line in Line::all(answer) {
@@ -96,16 +96,16 @@ impl Exercise {
         }
         script.finish();
         if skipped.is_empty() {
-            return (script.story(""), String::new());
+            return (script.trace(""), String::new());
         }
         let lines = skipped.join("、");
         (
-            script.story(""),
+            script.trace(""),
             format!("\n{lines} 行目は、この章のプログラムでは起こせないので飛ばした。"),
         )
     }
 
-    fn draw(&self, story: &Story) -> Timeline {
-        draw(story, self.goal.view.showing_faults(story))
+    fn draw(&self, trace: &Trace) -> Timeline {
+        draw(trace, self.goal.view.showing_faults(trace))
     }
 }

@@ -57,7 +57,7 @@ const ATTRIBUTES: &str =
 /// 題か説明がないとき。幅が違うとき。色、スクリプト、参照のように、図形と文字でないものがあるとき。
 pub(crate) fn prepare(source: Drawing) -> Result<Drawing> {
     let description = source.words.join("\n");
-    let mut reader = Reader { title: source.title, description, ..Reader::default() };
+    let mut reader = Validator { title: source.title, description, ..Validator::default() };
     for (token, line) in tokenize(&source.svg) {
         reader.read(token).with_context(|| format!("{line} 行目"))?;
     }
@@ -66,7 +66,7 @@ pub(crate) fn prepare(source: Drawing) -> Result<Drawing> {
 
 /// 字句を 1 つずつ検査しながら、ページに置く絵を作るもの。
 #[derive(Default)]
-struct Reader {
+struct Validator {
     /// まだ閉じていない要素。外側から並ぶ
     open: Vec<String>,
     /// `viewBox` の高さ。いちばん外の `<svg>` を読むまでは `None`
@@ -77,7 +77,7 @@ struct Reader {
     body: String,
 }
 
-impl Reader {
+impl Validator {
     fn read(&mut self, token: Token) -> Result<()> {
         match token {
             Token::TagToken(tag) if tag.kind == TagKind::StartTag => self.start(&tag),

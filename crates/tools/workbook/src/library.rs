@@ -7,7 +7,7 @@ use std::sync::OnceLock;
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use chart::{Drawing, Table, Timeline};
-use snapshot_format::{CHAPTERS, Content, Entry, Kind, Pinned, Provenance};
+use snapshot_format::{CHAPTERS, Content, ContentKind, Entry, Pinned, Provenance};
 
 use crate::diagram;
 use crate::system::files;
@@ -47,7 +47,7 @@ impl Item {
     /// ページに置くときの HTML の id。
     #[must_use]
     pub fn id(&self) -> String {
-        let prefix = if self.entry.kind == Kind::Table { "tbl" } else { "fig" };
+        let prefix = if self.entry.kind == ContentKind::Table { "tbl" } else { "fig" };
         format!("{prefix}-{}-{}", self.chapter, self.entry.name)
     }
 
@@ -63,10 +63,10 @@ impl Item {
     #[must_use]
     pub fn directive(&self) -> &'static str {
         match self.entry.kind {
-            Kind::Timeline => "timeline",
-            Kind::Table => "table",
-            Kind::Drawing if self.is_diagram() => "diagram",
-            Kind::Drawing => "drawing",
+            ContentKind::Timeline => "timeline",
+            ContentKind::Table => "table",
+            ContentKind::Drawing if self.is_diagram() => "diagram",
+            ContentKind::Drawing => "drawing",
         }
     }
 
@@ -117,7 +117,7 @@ impl Item {
     /// 時系列でないとき。中身を読めないとき。
     pub fn timeline(&self) -> Result<&Timeline> {
         let Content::Timeline(timeline) = self.content()? else {
-            bail!(self.wrong_kind(Kind::Timeline))
+            bail!(self.wrong_kind(ContentKind::Timeline))
         };
         Ok(timeline)
     }
@@ -127,7 +127,9 @@ impl Item {
     /// # Errors
     /// 表でないとき。中身を読めないとき。
     pub fn table(&self) -> Result<&Table> {
-        let Content::Table(table) = self.content()? else { bail!(self.wrong_kind(Kind::Table)) };
+        let Content::Table(table) = self.content()? else {
+            bail!(self.wrong_kind(ContentKind::Table))
+        };
         Ok(table)
     }
 
@@ -137,13 +139,13 @@ impl Item {
     /// 絵でないとき。中身を読めないとき。
     pub fn drawing(&self) -> Result<&Drawing> {
         let Content::Drawing(drawing) = self.content()? else {
-            bail!(self.wrong_kind(Kind::Drawing))
+            bail!(self.wrong_kind(ContentKind::Drawing))
         };
         Ok(drawing)
     }
 
     /// 種類が `wanted` でないことと、正しい置き方を述べる文。
-    fn wrong_kind(&self, wanted: Kind) -> String {
+    fn wrong_kind(&self, wanted: ContentKind) -> String {
         let key = self.key();
         let directive = self.directive();
         format!(
@@ -169,11 +171,11 @@ fn read_svg(path: &Path, file: String) -> Result<Content> {
 }
 
 /// エラーメッセージでの、種類の呼び名。
-fn noun(kind: Kind) -> &'static str {
+fn noun(kind: ContentKind) -> &'static str {
     match kind {
-        Kind::Timeline => "筋書き",
-        Kind::Table => "表",
-        Kind::Drawing => "絵",
+        ContentKind::Timeline => "筋書き",
+        ContentKind::Table => "表",
+        ContentKind::Drawing => "絵",
     }
 }
 
@@ -189,8 +191,12 @@ fn hand_drawn(root: &Path) -> Result<Vec<Item>> {
         let folder = root.join(diagram::FOLDER).join(&chapter);
         for file in files::names(&folder)? {
             let Some(name) = file.strip_suffix(".svg").map(str::to_owned) else { continue };
-            let entry =
-                Entry { name, kind: Kind::Drawing, provenance: Provenance::Concept, test: None };
+            let entry = Entry {
+                name,
+                kind: ContentKind::Drawing,
+                provenance: Provenance::Concept,
+                test: None,
+            };
             items.push(Item::new(chapter.clone(), entry, Origin::Svg(folder.join(file))));
         }
     }
@@ -256,7 +262,7 @@ impl Library {
     ///
     /// # Errors
     /// その名前のものがないか、種類が違うとき。
-    pub fn get(&self, key: &str, kind: Kind) -> Result<&Item> {
+    pub fn get(&self, key: &str, kind: ContentKind) -> Result<&Item> {
         let item = self.items.get(key).with_context(|| self.unknown(noun(kind), key))?;
         if item.entry.kind != kind {
             bail!(item.wrong_kind(kind));

@@ -7,7 +7,7 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, Result};
 use clap::Subcommand;
-use track::engine::Story;
+use track::engine::Trace;
 use track::judge::{Pace, STEPS, Step};
 use track::terminal::with_remedy;
 
@@ -82,29 +82,29 @@ fn draw(step: &Step, source: &Path, program: Vec<String>) -> Result<ExitCode> {
     let subject = step.backend.launch(source, program).map_err(anyhow::Error::msg)?;
     let verdict = step.accident(&*subject, Pace::Real);
     print(&verdict.to_string());
-    match save_page(step, &verdict.story) {
+    match save_page(step, &verdict.trace) {
         Ok(file) => say(&format!("図を {} に描いた。ブラウザで開ける。", file.display())),
         Err(error) => say(&with_remedy(&format!("図は描けなかった。{error:#}"))),
     }
     Ok(verdict.exit_code().into())
 }
 
-/// `story` の図を、今のディレクトリの `accident.html` に書き、そのパスを返す。
-fn save_page(step: &Step, story: &Story) -> Result<PathBuf> {
-    let page = accident_page(&root::find()?, step, story)?;
+/// `trace` の図を、今のディレクトリの `accident.html` に書き、そのパスを返す。
+fn save_page(step: &Step, trace: &Trace) -> Result<PathBuf> {
+    let page = accident_page(&root::find()?, step, trace)?;
     let file = std::env::current_dir()?.join("accident.html");
     fs::write(&file, page).with_context(|| format!("{} に書けない", file.display()))?;
     Ok(file)
 }
 
-/// `story` の図を、スタイルシートごと収めた 1 枚の HTML。
-fn accident_page(root: &Path, step: &Step, story: &Story) -> Result<String> {
+/// `trace` の図を、スタイルシートごと収めた 1 枚の HTML。
+fn accident_page(root: &Path, step: &Step, trace: &Trace) -> Result<String> {
     // 本の外に置いて開くので、スタイルシートはリンクせずに埋め込む。
     let theme = root.join("theme");
     let styles = files::read(&theme.join("book.css"))? + &files::read(&theme.join("timeline.css"))?;
     let styles = with_fallbacks(&styles)?;
-    let title = escape(&story.title);
-    let figure = figures::forms(&track_chart::draw_accident(story, step));
+    let title = escape(&trace.title);
+    let figure = figures::forms(&track_chart::draw_accident(trace, step));
     Ok(format!(
         "<!doctype html><html lang=\"ja\" class=\"light\"><meta charset=\"utf-8\">\
          <meta name=\"viewport\" content=\"width=device-width\">\n\

@@ -1,7 +1,7 @@
 //! SQLite の在庫の行。本に載せた文をそのまま送り、返ってきたとおりに時系列にする。
 
 use anyhow::Result;
-use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State, Stop, TimeUnit, Timeline};
 use model_types::{Deduction, Discrepancy, Ledger};
 use pinning::{Judged, Progress};
 use rusqlite::Connection;
@@ -100,8 +100,9 @@ pub(crate) struct Stock {
 impl Stock {
     /// 新しいデータベースを開き、`writers` と在庫のレーンに、初めの状態を描く。
     pub(crate) fn new(title: &str, guard: Guard, writers: [Writer; 2]) -> Result<Stock> {
-        let actors = writers.iter().zip(1..).map(|(it, n)| Lane::new(it.name, Kind::Actor).tone(n));
-        let pen = Pen::new(title, actors.chain([Lane::new(LANE, Kind::Store)]).collect());
+        let actors =
+            writers.iter().zip(1..).map(|(it, n)| Lane::new(it.name, LaneKind::Actor).tone(n));
+        let pen = Pen::new(title, actors.chain([Lane::new(LANE, LaneKind::Store)]).collect());
         let mut stock = Stock {
             db: open()?,
             guard,
@@ -124,7 +125,7 @@ impl Stock {
         if let Some(old) = expired {
             self.now += LEASE;
             self.pen.say(&format!("{} のリースが失効した。", old.name));
-            self.pen.look(old.name, State::hollow("").stopped(Some(Stop::Paused)));
+            self.pen.set_state(old.name, State::hollow("").stopped(Some(Stop::Paused)));
         }
         let Writer { name, token, .. } = who;
         self.issued = token;
@@ -136,13 +137,13 @@ impl Stock {
         if let Some(old) = expired {
             self.pen.mark(old.name, "失効", "");
         }
-        self.pen.look(name, State::solid(""));
+        self.pen.set_state(name, State::solid(""));
         self.end()
     }
 
     /// `who` が、ロックを持ったまま止まる。
     pub(crate) fn pause(&mut self, who: Writer) -> Result<()> {
-        self.pen.look(who.name, State::solid("").stopped(Some(Stop::Paused)));
+        self.pen.set_state(who.name, State::solid("").stopped(Some(Stop::Paused)));
         self.fail(who, "停止", &format!("{} が止まった。", who.name))
     }
 
@@ -155,7 +156,7 @@ impl Stock {
     /// 止まっていた `who` が再開する。続く手と、同じ手に描く。
     pub(crate) fn resume(&mut self, who: Writer) {
         self.pen.say(&format!("{} が再開した。", who.name));
-        self.pen.look(who.name, State::hollow(""));
+        self.pen.set_state(who.name, State::hollow(""));
     }
 
     /// データベースに文を送らない手。
@@ -382,7 +383,7 @@ impl Stock {
             Guard::Version | Guard::Both => format!("バージョン {version}"),
             Guard::Token => format!("最大のトークン {token}"),
         };
-        self.pen.look(LANE, State { note, ..State::idle(&value.to_string()) });
+        self.pen.set_state(LANE, State { note, ..State::idle(&value.to_string()) });
         self.pen.fact("値", &value.to_string());
         self.pen.end(self.now);
         Ok(())

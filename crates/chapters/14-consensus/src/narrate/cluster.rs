@@ -1,6 +1,6 @@
 //! Raft の 3 ノードの時系列。
 
-use chart::{Effect, Kind, Lane, Pen, State as Look, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State as Look, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
 use model_types::{Client, Event, node_name, rival_lanes};
 
@@ -59,7 +59,7 @@ impl Cluster {
         actions: &[Action],
     ) -> Result<Timeline, NotEnabled> {
         let mut lanes = rival_lanes();
-        lanes.extend(leaders.map(|id| Lane::new(&node_name(id), Kind::Node)));
+        lanes.extend(leaders.map(|id| Lane::new(&node_name(id), LaneKind::Node)));
         draw_steps(self, Pen::new(title, lanes), actions, Cluster::tell_lease, Cluster::show_leases)
     }
 
@@ -77,7 +77,7 @@ impl Cluster {
                 }
                 _ => Look::default(),
             };
-            pen.look(&node_name(id), look);
+            pen.set_state(&node_name(id), look);
         }
     }
 

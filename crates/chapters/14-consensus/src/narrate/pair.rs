@@ -92,7 +92,7 @@ impl Pair {
             } else {
                 Look::default()
             };
-            pen.look(&node_name(id), look);
+            pen.set_state(&node_name(id), look);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! 交代を知らないリーダーの図。帯は、A のリースを数えている期間である。
 
-use chart::{Kind, Lane, Pen, State as Look, Timeline};
+use chart::{Lane, LaneKind, Pen, State as Look, Timeline};
 use model_check::{Model as _, Narrate, NotEnabled, Transition};
 use model_types::{node_name, rival_lanes};
 
@@ -61,7 +61,7 @@ impl Narrate for Renewals {
     fn draw(&self, title: &str, actions: &[Action]) -> Result<Timeline, NotEnabled> {
         let mut lanes = rival_lanes();
         for (name, short) in LANES.into_iter().zip(["旧リーダー", "新リーダー"]) {
-            lanes.push(Lane::new(name, Kind::Service).short(short));
+            lanes.push(Lane::new(name, LaneKind::Service).short(short));
         }
         let mut pen = Pen::new(title, lanes);
         show_timers(&mut pen, &self.start(), 0);
@@ -108,6 +108,6 @@ fn tell(_: &Renewals, pen: &mut Pen, step: &Transition<Renewals>, notes: &mut No
 fn show_timers(pen: &mut Pen, state: &State, now: u64) {
     for (lane, node) in LANES.into_iter().zip(&state.nodes) {
         let counting = Look::solid(&format!("期限 {}", now + node.remaining)).by("A");
-        pen.look(lane, if node.remaining > 0 { counting } else { Look::default() });
+        pen.set_state(lane, if node.remaining > 0 { counting } else { Look::default() });
     }
 }

@@ -63,10 +63,10 @@ impl Simulation {
             if who == A && self.is_paused {
                 bar = bar.stopped(Some(Stop::Paused));
             }
-            self.pen.look(&who.to_string(), bar);
+            self.pen.set_state(&who.to_string(), bar);
         }
 
-        self.pen.look(LEASE, holder_bar(self.lease.holder_identity));
+        self.pen.set_state(LEASE, holder_bar(self.lease.holder_identity));
         if self.scenario.pauses() {
             self.stock.show(&mut self.pen);
         }

@@ -1,6 +1,6 @@
 //! 定期実行ジョブの実行を、図と表のセルにする。
 
-use chart::{Effect, Kind, Lane, Pen, State as Look, Stop, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State as Look, Stop, TimeUnit, Timeline};
 use model_types::Client::{self, A, B};
 use model_types::{
     Clients, HarmKind, SERVICE, Time, belief_bar, holder_bar, rival_lanes, show_believers,
@@ -64,7 +64,7 @@ struct Scene {
 /// `run` を図にして、判定する。
 pub fn judge(title: &str, run: &Run) -> Judged {
     let mut lanes = rival_lanes();
-    lanes.extend([Lane::new(SERVICE, Kind::Service), Lane::new(DATABASE, Kind::Store)]);
+    lanes.extend([Lane::new(SERVICE, LaneKind::Service), Lane::new(DATABASE, LaneKind::Store)]);
     let mut pen = Pen::new(title, lanes);
     let mut scene = Scene::default();
     show(&mut pen, 0, &State::new(), &scene);
@@ -155,13 +155,13 @@ fn tell(pen: &mut Pen, happened: Happened, after: &State) {
 fn show(pen: &mut Pen, now: Time, state: &State, scene: &Scene) {
     let look = |client| belief_bar(scene.believers.has(client), scene.holder == Some(client));
     show_believers(pen, scene.believers);
-    pen.look(&A.to_string(), look(A).stopped(scene.stop));
-    pen.look(&B.to_string(), look(B));
+    pen.set_state(&A.to_string(), look(A).stopped(scene.stop));
+    pen.set_state(&B.to_string(), look(B));
 
     // ロックサービスには持ち主を、データベースには在庫と実行記録を書く。
-    pen.look(SERVICE, holder_bar(scene.holder));
+    pen.set_state(SERVICE, holder_bar(scene.holder));
     let record = if state.is_recorded { " 記録あり" } else { "" };
-    pen.look(DATABASE, Look::idle(&format!("在庫 {}{record}", state.stock)));
+    pen.set_state(DATABASE, Look::idle(&format!("在庫 {}{record}", state.stock)));
     pen.fact("在庫", &state.stock.to_string());
     pen.end(now);
 }

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use super::geometry::{BESIDE, GAP, Side, flying, is_crossed, is_pierced};
 use super::notes::{Anchor, Note, PLATE, Place};
-use crate::layout::{Badge, Layout, Shape};
-use crate::model::{Kind, Timeline};
+use crate::layout::{Layout, PlacedEffect, Shape};
+use crate::model::{LaneKind, Timeline};
 use crate::svg::{ROUND, badge_width, measure};
 
 /// 段の名前を書く左の余白の、もっとも狭い幅。
@@ -22,7 +22,7 @@ pub(super) const NARROWEST: usize = 50;
 const VERDICT: usize = 100;
 
 /// 列 `from` から列 `to` までに、合わせて `width` の幅が要ること。
-struct Need {
+struct WidthConstraint {
     from: usize,
     to: usize,
     width: usize,
@@ -31,7 +31,7 @@ struct Need {
 /// 列 0 から右端までの位置。
 pub(super) fn columns(layout: &Layout, notes: &[Note], timeline: &Timeline) -> Vec<usize> {
     // 列 0 は、段の名前と時間の単位を書く余白の右に置く。
-    let names = layout.lanes.iter().filter(|lane| lane.kind != Kind::Band);
+    let names = layout.lanes.iter().filter(|lane| lane.kind != LaneKind::Band);
     let names = names.map(|lane| measure(&lane.name)).chain([measure(timeline.unit.word())]);
     let left = LEFT.max(names.max().unwrap_or_default() + BESIDE_NAME);
 
@@ -59,7 +59,7 @@ pub(super) fn columns(layout: &Layout, notes: &[Note], timeline: &Timeline) -> V
 }
 
 /// 列の [`GAP`] だけ左から、害と保護の印の左の端まで。縦の線が通るところでは、線の右へずらす。
-pub(super) fn indent(layout: &Layout, badge: &Badge) -> usize {
+pub(super) fn indent(layout: &Layout, badge: &PlacedEffect) -> usize {
     if is_crossed(layout, badge.lane, badge.step, Side::Below) { GAP + BESIDE } else { 0 }
 }
 
@@ -67,7 +67,7 @@ pub(super) fn indent(layout: &Layout, badge: &Badge) -> usize {
 ///
 /// 様子と判定の言葉と、害と保護の印は、同じ高さに次のものが来る列まで伸ばせる。
 /// そのぶん図が狭くなる。
-fn spanning_needs(layout: &Layout, notes: &[Note]) -> Vec<Need> {
+fn spanning_needs(layout: &Layout, notes: &[Note]) -> Vec<WidthConstraint> {
     let end = layout.end();
     let mut needs = Vec::new();
     for note in notes.iter().filter(|note| note.may_reach()) {
@@ -85,7 +85,7 @@ fn spanning_needs(layout: &Layout, notes: &[Note]) -> Vec<Need> {
     // 帯の名前は、図の右端までに収める。
     for span in layout.spans.iter().filter(|span| span.shape == Shape::Band) {
         let width = measure(&layout.lanes[span.lane].name) + GAP;
-        needs.push(Need { from: span.from, to: end, width });
+        needs.push(WidthConstraint { from: span.from, to: end, width });
     }
     needs
 }
@@ -96,13 +96,13 @@ fn need_before(
     end: usize,
     width: usize,
     obstacle: impl Fn(usize) -> Option<usize>,
-) -> Need {
+) -> WidthConstraint {
     for to in from + 1..end {
         if let Some(overhang) = obstacle(to) {
-            return Need { from, to, width: width + overhang + GAP };
+            return WidthConstraint { from, to, width: width + overhang + GAP };
         }
     }
-    Need { from, to: end, width: width + GAP }
+    WidthConstraint { from, to: end, width: width + GAP }
 }
 
 /// 列 `step` に、`note` と同じ側の言葉か線か、棒の終わりがあれば、それが列より左に出る幅。
@@ -131,7 +131,7 @@ fn obstacle(layout: &Layout, notes: &[Note], note: &Note, step: usize) -> Option
 }
 
 /// 列 `step` に、`badge` と同じ段の印か、縦の線があれば、それが列より左に出る幅。
-fn badge_obstacle(layout: &Layout, badge: &Badge, step: usize) -> Option<usize> {
+fn badge_obstacle(layout: &Layout, badge: &PlacedEffect, step: usize) -> Option<usize> {
     let is_marked = layout.badges_at(step).any(|next| next.lane == badge.lane);
     if is_marked || is_crossed(layout, badge.lane, step, Side::Below) { Some(GAP) } else { None }
 }

@@ -2,8 +2,8 @@
 //!
 //! 長さの単位は、どれも SVG の座標である。
 
-use crate::layout::{Flight, Layout, Span};
-use crate::model::Kind;
+use crate::layout::{Layout, PlacedArrow, Span};
+use crate::model::LaneKind;
 
 /// 隣り合う言葉の間。
 pub(super) const GAP: usize = 10;
@@ -50,22 +50,22 @@ impl Side {
 }
 
 /// 段の真ん中から、棒や箱の縁まで。
-pub(super) fn reach(kind: Kind) -> usize {
+pub(super) fn reach(kind: LaneKind) -> usize {
     match kind {
-        Kind::Band => 0,
-        Kind::Actor | Kind::Service => HALF,
-        Kind::Store => BOX,
-        Kind::Node => BOX + 1,
+        LaneKind::Band => 0,
+        LaneKind::Actor | LaneKind::Service => HALF,
+        LaneKind::Store => BOX,
+        LaneKind::Node => BOX + 1,
     }
 }
 
 /// 送った段を、どちらの側へ離れるか。
-pub(super) fn leaves(flight: &Flight) -> Side {
+pub(super) fn leaves(flight: &PlacedArrow) -> Side {
     if flight.from < flight.to { Side::Below } else { Side::Above }
 }
 
 /// 送った段の縁から、途中にある間の線まで。
-pub(super) fn altitude(flight: &Flight) -> usize {
+pub(super) fn altitude(flight: &PlacedArrow) -> usize {
     FLIGHT + flight.level * STACK
 }
 
@@ -97,7 +97,7 @@ pub(super) fn is_pierced(layout: &Layout, span: &Span) -> bool {
 pub(super) fn flying(layout: &Layout, lane: usize, step: usize, side: Side) -> Option<usize> {
     // 届いた順に並んでいるので、もう届いたものは飛ばせる。
     let arrived = layout.flights.partition_point(|flight| flight.step < step);
-    let is_here = |flight: &&Flight| {
+    let is_here = |flight: &&PlacedArrow| {
         // 送った手で届くものは、途中にある間がないので数えない。
         let is_on_the_way = flight.sent <= step && flight.sent < flight.step;
         is_on_the_way && flight.from == lane && leaves(flight) == side

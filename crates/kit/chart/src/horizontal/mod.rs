@@ -11,13 +11,13 @@ mod rows;
 
 use columns::{NARROWEST, columns, indent};
 use geometry::{BESIDE, BOX, GAP, LINE, Side, altitude, is_pierced, leaves, note_height, reach};
-use notes::{Anchor, Ink, LETTER, Note, PLATE, Place, notes};
+use notes::{Anchor, LETTER, Note, PLATE, Place, TextKind, notes};
 use rows::{ABOVE_BADGE, Rows, stacked, under};
 
-use crate::layout::{Badge, Flight, Layout, Point, Shape, Span};
-use crate::model::{Impact, Kind, Timeline};
+use crate::layout::{Layout, PlacedArrow, PlacedEffect, PlacedMark, Shape, Span};
+use crate::model::{Impact, LaneKind, Timeline};
 use crate::svg::{
-    Align, BADGE, Canvas, DOT, HEAD_LENGTH, Heading, Layer, NOTCH, ORDER, SHAFT_GAP, badge_width,
+    Align, BADGE, Canvas, DOT, Direction, HEAD_LENGTH, Layer, NOTCH, ORDER, SHAFT_GAP, badge_width,
     bolt, circle, cursor, inked, measure, path, rect, strike, stripes, text, tinted, tone,
 };
 
@@ -115,7 +115,7 @@ impl<'a> Horizontal<'a> {
         self.xs[self.layout.end()]
     }
 
-    fn kind(&self, lane: usize) -> Kind {
+    fn kind(&self, lane: usize) -> LaneKind {
         self.layout.lanes[lane].kind
     }
 
@@ -184,7 +184,7 @@ impl<'a> Horizontal<'a> {
         let left = self.xs[0];
         let right = self.right();
         for (lane, y) in self.layout.lanes.iter().zip(&self.rows.ys) {
-            if lane.kind != Kind::Band {
+            if lane.kind != LaneKind::Band {
                 // 文字の中ほどが段の線の高さに来るように、名前を少し下げる。
                 self.canvas.name(&text("tl-name", left - GAP, y + 4, &lane.name));
                 self.canvas.under(&path("tl-lane", &format!("M{left} {y}H{right}")));
@@ -210,7 +210,7 @@ impl<'a> Horizontal<'a> {
                 (Layer::Ground, rect("tl-band", x, y, end - x, foot - y))
             }
             Shape::Hollow => (Layer::Ground, bar("tl-believes")),
-            Shape::Solid if lane.kind == Kind::Node => (Layer::Ground, bar("tl-node")),
+            Shape::Solid if lane.kind == LaneKind::Node => (Layer::Ground, bar("tl-node")),
             Shape::Solid => (Layer::Ground, bar("tl-holds")),
             Shape::Box => {
                 let height = BOX * 2 + note_height(self.layout, span.lane);
@@ -259,7 +259,7 @@ impl<'a> Horizontal<'a> {
     }
 
     /// 害か保護の印。段の下の、言葉より外側の `row` 行目に置く。
-    fn badge(&mut self, badge: &Badge, row: usize) {
+    fn badge(&mut self, badge: &PlacedEffect, row: usize) {
         let x = self.xs[badge.step] + indent(self.layout, badge) - GAP;
         let below = self.rows.ys[badge.lane] + under(self.layout, &self.notes, badge.lane);
         let y = below + ABOVE_BADGE + row * (BADGE + ABOVE_BADGE);
@@ -271,7 +271,7 @@ impl<'a> Horizontal<'a> {
     /// 失われた値があれば、囲み、取り消し線、矢印で示す。
     ///
     /// 矢印は、印の左の縁 `edge` から、段の下の端 `below` へ引く。
-    fn mark_erased(&mut self, badge: &Badge, edge: (usize, usize), below: usize) {
+    fn mark_erased(&mut self, badge: &PlacedEffect, edge: (usize, usize), below: usize) {
         let Some(span) = &badge.erased else { return };
         let left = self.xs[span.from];
         let half = reach(self.kind(span.lane));
@@ -298,13 +298,13 @@ impl<'a> Horizontal<'a> {
             return Some(self.value_position(span));
         }
         let note = self.notes.iter().find(|Note { place, ink, .. }| {
-            place.lane == span.lane && place.step == span.from && matches!(ink, Ink::State)
+            place.lane == span.lane && place.step == span.from && matches!(ink, TextKind::State)
         })?;
         Some(((self.x(note), self.baseline(note)), Align::Left))
     }
 
     /// 送った列の段から、届いた列の段へ。途中にある間は、送った段のすぐそばを進む。
-    fn flight(&mut self, flight: &Flight) {
+    fn flight(&mut self, flight: &PlacedArrow) {
         let x = self.xs[flight.sent];
         let end = self.xs[flight.step];
         let (mut start, along) = self.departs(flight);
@@ -317,21 +317,21 @@ impl<'a> Horizontal<'a> {
         }
         // ノードへの線は判定の丸の中心まで、ほかの線は矢じりの途中まで引く。
         let reached = match self.kind(flight.to) {
-            Kind::Node => self.rows.ys[flight.to],
+            LaneKind::Node => self.rows.ys[flight.to],
             _ => leaves(flight).other().away(self.tip(flight), SHAFT_GAP),
         };
         self.canvas.line(self.layout, flight, &format!("M{end} {start}V{reached}"));
     }
 
     /// 送った段の縁と、途中にある間の縦の位置。
-    fn departs(&self, flight: &Flight) -> (usize, usize) {
+    fn departs(&self, flight: &PlacedArrow) -> (usize, usize) {
         let side = leaves(flight);
         let start = side.away(self.rows.ys[flight.from], reach(self.kind(flight.from)));
         (start, side.away(start, altitude(flight)))
     }
 
     /// 矢の先の縦の位置。
-    fn tip(&self, flight: &Flight) -> usize {
+    fn tip(&self, flight: &PlacedArrow) -> usize {
         let side = leaves(flight);
         if flight.verdict.has_arrived() {
             // 届いたものは、届いた段の縁の少し手前で止める。
@@ -349,26 +349,26 @@ impl<'a> Horizontal<'a> {
     }
 
     /// 矢の先か、届いたものの判定の丸。
-    fn arrow_end(&mut self, flight: &Flight) {
-        let heading = if flight.from < flight.to { Heading::Down } else { Heading::Up };
+    fn arrow_end(&mut self, flight: &PlacedArrow) {
+        let heading = if flight.from < flight.to { Direction::Down } else { Direction::Up };
         let x = self.xs[flight.step];
         let y = self.rows.ys[flight.to];
         match self.kind(flight.to) {
-            Kind::Node => self.canvas.round(self.layout, flight, heading, (x, y)),
+            LaneKind::Node => self.canvas.round(self.layout, flight, heading, (x, y)),
             _ => self.canvas.head(self.layout, flight, heading, (x, self.tip(flight))),
         }
     }
 
     /// 印。手を打つものでは丸、ほかでは段を横切る線になる。
-    fn point(&mut self, point: &Point) {
+    fn point(&mut self, point: &PlacedMark) {
         let x = self.xs[point.step];
         let y = self.rows.ys[point.lane];
         let drawn = match self.kind(point.lane) {
-            Kind::Actor => {
+            LaneKind::Actor => {
                 let tone = tone(self.layout.lanes[point.lane].tone);
                 circle(&format!("tl-act{tone}"), x, y, DOT)
             }
-            Kind::Service => path("tl-note", &format!("M{x} {}v{NOTCH}", y - NOTCH / 2)),
+            LaneKind::Service => path("tl-note", &format!("M{x} {}v{NOTCH}", y - NOTCH / 2)),
             kind => {
                 let half = reach(kind);
                 path("tl-note", &format!("M{x} {}v{}", y - half, half * 2))
@@ -383,7 +383,7 @@ impl<'a> Horizontal<'a> {
         let x = self.xs[step];
         let mut y = self.rows.ys[lane];
         // 箱の中には値があるので、縁に置く。
-        if self.kind(lane) == Kind::Store {
+        if self.kind(lane) == LaneKind::Store {
             y = if side == Side::Above {
                 y - BOX
             } else {
@@ -428,6 +428,6 @@ fn cause_arrow((x, y): (usize, usize), middle: usize, below: usize) -> String {
     // 言葉の真ん中 `middle` を指す。ただし、印と重ならないように、印より左で曲げる。
     let target = middle.min(x - GAP);
     let line = format!("M{x} {y}H{target}V{}", below + HEAD_LENGTH);
-    let head = Heading::Up.arrowhead("tl-cause-head", (target, below + 1));
+    let head = Direction::Up.arrowhead("tl-cause-head", (target, below + 1));
     path("tl-cause", &line) + &head
 }

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::geometry::{BESIDE, LINE, Side, flying, is_crossed, leaves, note_height, reach};
-use crate::layout::{Flight, Layout, Point, Shape, Span};
-use crate::model::{Kind, Verdict};
+use crate::layout::{Layout, PlacedArrow, PlacedMark, Shape, Span};
+use crate::model::{LaneKind, Verdict};
 use crate::svg::{ROUND, judged, measure, signed, verdict_class};
 
 /// 文字の高さ。
@@ -38,13 +38,13 @@ pub(super) struct Note {
     /// 段に近いほうから何行目か。0 から数える
     pub row: usize,
     pub anchor: Anchor,
-    pub ink: Ink,
+    pub ink: TextKind,
     pub words: String,
 }
 
 /// 段のそばに書く言葉の種類。
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Ink {
+pub(super) enum TextKind {
     /// 段の様子
     State,
     /// 印の言葉。判定があれば、それも
@@ -57,17 +57,17 @@ pub(super) enum Ink {
 
 impl Note {
     pub(super) fn is_fault(&self) -> bool {
-        matches!(self.ink, Ink::Fault)
+        matches!(self.ink, TextKind::Fault)
     }
 
     /// 段の外に書く、届いたものの判定か。
     pub(super) fn is_verdict(&self) -> bool {
-        matches!(self.ink, Ink::Verdict(_)) && self.place.side != Side::Inside
+        matches!(self.ink, TextKind::Verdict(_)) && self.place.side != Side::Inside
     }
 
     /// 次の列にかかってよいか。印の言葉がかかると、どちらの列の印のことかが分からない。
     pub(super) fn may_reach(&self) -> bool {
-        self.place.side == Side::Inside || !matches!(self.ink, Ink::Mark(_))
+        self.place.side == Side::Inside || !matches!(self.ink, TextKind::Mark(_))
     }
 
     /// 言葉の CSS のクラス。列の真上に置く言葉は真ん中を、ほかの言葉は左端をそろえる。
@@ -77,13 +77,13 @@ impl Note {
             Anchor::From(_) => "tl-word",
         };
         match self.ink {
-            Ink::State => "tl-word".to_owned(),
-            Ink::Fault => "tl-word tl-fault-word".to_owned(),
-            Ink::Mark(None) => label_class.to_owned(),
-            Ink::Verdict(verdict) if self.is_verdict() => {
+            TextKind::State => "tl-word".to_owned(),
+            TextKind::Fault => "tl-word tl-fault-word".to_owned(),
+            TextKind::Mark(None) => label_class.to_owned(),
+            TextKind::Verdict(verdict) if self.is_verdict() => {
                 format!("tl-verdict {}", verdict_class(verdict))
             }
-            Ink::Mark(Some(verdict)) | Ink::Verdict(verdict) => {
+            TextKind::Mark(Some(verdict)) | TextKind::Verdict(verdict) => {
                 format!("{label_class} tl-judged {}", verdict_class(verdict))
             }
         }
@@ -95,15 +95,15 @@ impl Note {
         let kind = layout.lanes[lane].kind;
         // 棒や箱の縁から、言葉までの隙間。途中にあるものの線があれば、その封筒の外側に書く。
         let clear = match (kind, flying(layout, lane, step, side)) {
-            (Kind::Store, None) => 9,
+            (LaneKind::Store, None) => 9,
             (_, None) => 6,
             (_, Some(line)) => line + 10,
         };
         // 文字は線の上に立つので、下の側では、その高さだけ余計に離す。
         let letter = if side == Side::Below { LETTER - 1 } else { 0 };
         let plate = match (self.ink, side) {
-            (Ink::Fault, Side::Below) => PLATE + note_height(layout, lane),
-            (Ink::Fault, _) => PLATE,
+            (TextKind::Fault, Side::Below) => PLATE + note_height(layout, lane),
+            (TextKind::Fault, _) => PLATE,
             _ => 0,
         };
         reach(kind) + clear + letter + plate + self.row * LINE
@@ -112,7 +112,7 @@ impl Note {
 
 /// 段のそばに書く言葉のすべて。先に積んだものほど、段の近くか、棒の中の左に来る。
 pub(super) fn notes(layout: &Layout) -> Vec<Note> {
-    let mut pile = Pile { layout, notes: Vec::new(), used: BTreeMap::new() };
+    let mut pile = NoteStack { layout, notes: Vec::new(), used: BTreeMap::new() };
     // 帯と箱の言葉は、その中に書くので積まない。
     let states = layout.spans.iter().filter(|it| !matches!(it.shape, Shape::Band | Shape::Box));
     // 様子の言葉は、棒にもっとも近いところに書く。
@@ -124,10 +124,11 @@ pub(super) fn notes(layout: &Layout) -> Vec<Note> {
     for flight in &layout.flights {
         pile.add_verdict(flight);
         let place = Place { lane: flight.from, step: flight.step, side: Side::Above };
-        pile.put(place, 0, Anchor::Middle, Ink::Mark(None), layout.late_words(flight));
+        pile.put(place, 0, Anchor::Middle, TextKind::Mark(None), layout.late_words(flight));
     }
     // 同じところに印が続けば、2 つ目からは段の下に書く。
-    let is_together = |one: &Point, next: &Point| one.lane == next.lane && one.step == next.step;
+    let is_together =
+        |one: &PlacedMark, next: &PlacedMark| one.lane == next.lane && one.step == next.step;
     for together in layout.points.chunk_by(is_together) {
         pile.add_point(&together[0], Side::Above);
         for point in &together[1..] {
@@ -144,7 +145,7 @@ pub(super) fn notes(layout: &Layout) -> Vec<Note> {
 }
 
 /// 積んでいる途中の言葉。
-struct Pile<'a> {
+struct NoteStack<'a> {
     layout: &'a Layout,
     notes: Vec<Note>,
     used: BTreeMap<Place, Used>,
@@ -159,14 +160,14 @@ struct Used {
     width: usize,
 }
 
-impl Pile<'_> {
-    /// 低い段([`Kind::Node`])か。低い段の言葉は、棒の中に書く。
+impl NoteStack<'_> {
+    /// 低い段([`LaneKind::Node`])か。低い段の言葉は、棒の中に書く。
     fn is_node(&self, lane: usize) -> bool {
-        self.layout.lanes[lane].kind == Kind::Node
+        self.layout.lanes[lane].kind == LaneKind::Node
     }
 
     /// 段から見て、`row` 行目からあとの、まだ空いている行に置く。空の言葉は置かない。
-    fn put(&mut self, place: Place, mut row: usize, anchor: Anchor, ink: Ink, words: String) {
+    fn put(&mut self, place: Place, mut row: usize, anchor: Anchor, ink: TextKind, words: String) {
         if words.is_empty() {
             return;
         }
@@ -186,7 +187,7 @@ impl Pile<'_> {
     }
 
     /// 低い段では、棒の中に左から並べる。空の言葉は置かない。
-    fn put_inside(&mut self, lane: usize, step: usize, ink: Ink, words: String) {
+    fn put_inside(&mut self, lane: usize, step: usize, ink: TextKind, words: String) {
         if words.is_empty() {
             return;
         }
@@ -204,15 +205,15 @@ impl Pile<'_> {
     /// 様子の言葉。棒の左端より、わずかに内側から書く。
     fn add_state(&mut self, span: &Span) {
         if self.is_node(span.lane) {
-            return self.put_inside(span.lane, span.from, Ink::State, span.label.clone());
+            return self.put_inside(span.lane, span.from, TextKind::State, span.label.clone());
         }
         let place = Place { lane: span.lane, step: span.from, side: Side::Above };
-        self.put(place, 0, Anchor::From(2), Ink::State, span.label.clone());
+        self.put(place, 0, Anchor::From(2), TextKind::State, span.label.clone());
     }
 
     /// 届いたものの判定。届かないものは、送った段のそばに書く。
-    fn add_verdict(&mut self, flight: &Flight) {
-        let ink = Ink::Verdict(flight.verdict);
+    fn add_verdict(&mut self, flight: &PlacedArrow) {
+        let ink = TextKind::Verdict(flight.verdict);
         let step = flight.step;
         if self.is_node(flight.to) {
             return self.put_inside(flight.to, step, ink, flight.label.clone());
@@ -221,7 +222,7 @@ impl Pile<'_> {
         // 値の箱では矢印が入ってくる側に、ほかの段では下に書く。
         let place = if is_lost {
             Place { lane: flight.from, step, side: leaves(flight) }
-        } else if self.layout.lanes[flight.to].kind == Kind::Store {
+        } else if self.layout.lanes[flight.to].kind == LaneKind::Store {
             Place { lane: flight.to, step, side: leaves(flight).other() }
         } else {
             Place { lane: flight.to, step, side: Side::Below }
@@ -232,23 +233,23 @@ impl Pile<'_> {
     }
 
     /// 同じところで起きた故障の言葉。枠で囲むので、いちばん外側に置く。
-    fn add_faults(&mut self, faults: &[Point]) {
-        let Point { lane, step, .. } = faults[0];
+    fn add_faults(&mut self, faults: &[PlacedMark]) {
+        let PlacedMark { lane, step, .. } = faults[0];
         // 箱の下には、失われた値を指す矢印が来る。
-        let is_box = self.layout.lanes[lane].kind == Kind::Store;
+        let is_box = self.layout.lanes[lane].kind == LaneKind::Store;
         let is_above = is_box && !is_crossed(self.layout, lane, step, Side::Above);
         let side = if is_above { Side::Above } else { Side::Below };
         let place = Place { lane, step, side };
         let row = self.used.get(&place).and_then(|it| it.rows.last()).map_or(0, |last| last + 1);
         let beside = if is_crossed(self.layout, lane, step, side) { PLATE * 2 } else { 0 };
         let words = Vec::from_iter(faults.iter().map(|it| it.label.as_str())).join("、");
-        self.put(place, row, Anchor::From(beside), Ink::Fault, words);
+        self.put(place, row, Anchor::From(beside), TextKind::Fault, words);
     }
 
     /// 印の言葉。
-    fn add_point(&mut self, point: &Point, side: Side) {
-        let Point { lane, step, .. } = *point;
-        let ink = Ink::Mark(point.verdict);
+    fn add_point(&mut self, point: &PlacedMark, side: Side) {
+        let PlacedMark { lane, step, .. } = *point;
+        let ink = TextKind::Mark(point.verdict);
         let label = judged(point);
         if self.is_node(lane) {
             return self.put_inside(lane, step, ink, label);

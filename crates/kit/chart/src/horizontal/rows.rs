@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::geometry::{BOX, Side, altitude, leaves, note_height, reach};
 use super::notes::{LETTER, Note, PLATE};
-use crate::layout::{Badge, Layout, Shape};
-use crate::model::Kind;
+use crate::layout::{Layout, PlacedEffect, Shape};
+use crate::model::LaneKind;
 use crate::svg::BADGE;
 
 /// 手の番号と時刻を書く上の余白。
@@ -42,9 +42,9 @@ impl Rows {
         for (index, lane) in layout.lanes.iter().enumerate() {
             // 段の種類ごとの最低の高さを取り、言葉や印が収まらなければ広げる。
             let (upper, lower) = match lane.kind {
-                Kind::Band => (0, BAND),
-                Kind::Node => (LOW, LOW),
-                Kind::Actor | Kind::Service | Kind::Store => (UPPER, LOWER),
+                LaneKind::Band => (0, BAND),
+                LaneKind::Node => (LOW, LOW),
+                LaneKind::Actor | LaneKind::Service | LaneKind::Store => (UPPER, LOWER),
             };
             let y = next + upper.max(extent(layout, notes, index, Side::Above));
             let depth = depth(layout, notes, index);
@@ -52,7 +52,7 @@ impl Rows {
             next = y + lower.max(depth);
             bottom = bottom.max(y + BOX.max(depth));
             // 帯は、手を打つものの段すべてにかかる。次の段との間は、2 だけ空ける。
-            if lane.kind == Kind::Actor {
+            if lane.kind == LaneKind::Actor {
                 band_foot = Some(next - 2);
             }
         }
@@ -93,7 +93,7 @@ pub(super) fn under(layout: &Layout, notes: &[Note], lane: usize) -> usize {
 }
 
 /// 害と保護の印を置く行と、その印。同じ段の同じ列にあるものは、下へ積む。
-pub(super) fn stacked(layout: &Layout) -> Vec<(usize, &Badge)> {
+pub(super) fn stacked(layout: &Layout) -> Vec<(usize, &PlacedEffect)> {
     let mut rows: BTreeMap<(usize, usize), usize> = BTreeMap::new();
     let mut stacked = Vec::new();
     for badge in &layout.badges {

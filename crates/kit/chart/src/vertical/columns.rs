@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use super::faults::Borrowed;
-use super::words::{Cells, Ink, Squeeze, break_widths, fill, least_width};
+use super::words::{Cells, Squeeze, TextKind, break_widths, fill, least_width};
 use super::{FLIGHT, STACK};
 use crate::layout::Layout;
-use crate::model::{Kind, Lane};
+use crate::model::{Lane, LaneKind};
 use crate::svg::measure;
 
 /// 図の幅。狭い画面の欄に、そのままの大きさで収まる。
@@ -140,7 +140,7 @@ impl Columns {
         let mut next = left;
         let mut places = Vec::new();
         for (lane, choice) in layout.lanes.iter().zip(chosen) {
-            let width = if lane.kind == Kind::Band { 0 } else { choice.width + even };
+            let width = if lane.kind == LaneKind::Band { 0 } else { choice.width + even };
             let room = choice.room + width - choice.width;
             places.push(Place { left: next, width, room });
             next += width;
@@ -151,7 +151,7 @@ impl Columns {
 
 /// 幅を持つレーンの数。帯は数えない。
 fn lane_count(layout: &Layout) -> usize {
-    layout.lanes.iter().filter(|lane| lane.kind != Kind::Band).count()
+    layout.lanes.iter().filter(|lane| lane.kind != LaneKind::Band).count()
 }
 
 /// レーンが多く、詰めて描く図か。
@@ -180,10 +180,10 @@ fn margin(layout: &Layout, unit: &str) -> usize {
 /// 言葉のほかに、レーンの列に要る幅。
 fn around(lane: &Lane) -> usize {
     match lane.kind {
-        Kind::Band => 0,
-        Kind::Store => AFTER * 2,
-        Kind::Actor | Kind::Service => BEFORE + BESIDE + AFTER,
-        Kind::Node => BEFORE + BESIDE_NODE + AFTER,
+        LaneKind::Band => 0,
+        LaneKind::Store => AFTER * 2,
+        LaneKind::Actor | LaneKind::Service => BEFORE + BESIDE + AFTER,
+        LaneKind::Node => BEFORE + BESIDE_NODE + AFTER,
     }
 }
 
@@ -197,7 +197,7 @@ fn choices(
 ) -> Vec<Choice> {
     let lane = &layout.lanes[index];
     // 帯はほかのレーンに重ねて敷くので、幅も行も取らない。
-    if lane.kind == Kind::Band {
+    if lane.kind == LaneKind::Band {
         return vec![Choice { width: 0, room: 0, lines: vec![0; cells.len()] }];
     }
     let is_tight = spacing == Spacing::Tight;
@@ -221,13 +221,14 @@ fn choices(
     };
 
     // 右隣が箱でなければ、その棒の左の余白を借りられる。
-    let next_lends = layout.lanes.get(index + 1).is_some_and(|next| next.kind != Kind::Store);
+    let next_lends = layout.lanes.get(index + 1).is_some_and(|next| next.kind != LaneKind::Store);
     let borrows = is_tight && next_lends;
-    let after = if matches!(lane.kind, Kind::Actor | Kind::Node) { AFTER } else { AFTER / 2 };
+    let after =
+        if matches!(lane.kind, LaneKind::Actor | LaneKind::Node) { AFTER } else { AFTER / 2 };
     let mut padding = around(lane) - if borrows { after } else { 0 };
     // それでも収まらなければ、言葉の右をさらに詰める。数の多いノードの周りを、先にする。
     let mut nearby = layout.lanes.iter().take(index + 2).skip(index.saturating_sub(1));
-    let is_by_node = nearby.any(|it| it.kind == Kind::Node);
+    let is_by_node = nearby.any(|it| it.kind == LaneKind::Node);
     if squeeze == Squeeze::Words || (squeeze == Squeeze::Faults && is_by_node) {
         padding -= AFTER / 2;
     }
@@ -252,7 +253,7 @@ fn paragraphs<'a>(
     for (step, row) in cells.iter().enumerate() {
         for said in &row[lane] {
             let mut borrowed = 0;
-            if said.ink == Ink::Fault {
+            if said.ink == TextKind::Fault {
                 let spare = Borrowed::at(layout, row, (step, lane), &narrowest(layout, cells));
                 let fits_left = least_width(&said.words, Squeeze::Phrases) <= spare.left;
                 if fits_left && squeeze >= Squeeze::Faults {
@@ -269,7 +270,8 @@ fn paragraphs<'a>(
 /// どう詰めても下回らない、レーンごとの幅。ほかのレーンの幅が決まる前に、借りられる幅を見積もる。
 fn narrowest(layout: &Layout, cells: &[Cells]) -> Vec<usize> {
     let width = |(index, lane): (usize, &Lane)| {
-        let own = cells.iter().flat_map(|row| &row[index]).filter(|said| said.ink != Ink::Fault);
+        let own =
+            cells.iter().flat_map(|row| &row[index]).filter(|said| said.ink != TextKind::Fault);
         let room = own.map(|said| least_width(&said.words, Squeeze::Words)).max();
         (room.unwrap_or_default() + around(lane)).saturating_sub(AFTER + AFTER / 2)
     };
@@ -280,8 +282,8 @@ fn narrowest(layout: &Layout, cells: &[Cells]) -> Vec<usize> {
 fn name_room(lane: &Lane, is_tight: bool) -> usize {
     // 名前は棒の真上から書くので、棒と言葉の間も使える。詰めるときは、箱の内側の余白も使う。
     let spill = match lane.kind {
-        Kind::Store if is_tight => AFTER * 2,
-        Kind::Store => 0,
+        LaneKind::Store if is_tight => AFTER * 2,
+        LaneKind::Store => 0,
         _ => BESIDE,
     };
     measure(lane.brief()).saturating_sub(spill)

@@ -1,9 +1,9 @@
 //! 故障の言葉を置くところ。自分の列のほかに、その手で空いている隣のレーンも使う。
 
 use super::columns::Place;
-use super::words::{Cells, Ink, Squeeze, least_width, wrap_evenly};
+use super::words::{Cells, Squeeze, TextKind, least_width, wrap_evenly};
 use crate::layout::{Layout, Shape, Span};
-use crate::model::Kind;
+use crate::model::LaneKind;
 
 /// 故障の言葉と、その枠の間。
 pub(super) const PLATE: usize = 3;
@@ -32,7 +32,7 @@ impl Borrowed {
         widths: &[usize],
     ) -> Borrowed {
         // 箱の言葉は、箱の中に書く。
-        if layout.lanes[lane].kind == Kind::Store {
+        if layout.lanes[lane].kind == LaneKind::Store {
             return Borrowed { left: 0, right: 0 };
         }
         let is_empty = |other: &usize| cells[*other].is_empty() && is_blank(layout, step, *other);
@@ -40,7 +40,7 @@ impl Borrowed {
         let left: usize = (0..lane).rev().take_while(is_empty).map(|it| widths[it]).sum();
         // 左は、途中にあるものの線か、左のレーンの故障の言葉が使っていることがある。
         let is_taken = is_sending(layout, step, lane)
-            || cells[..lane].iter().flatten().any(|said| said.ink == Ink::Fault);
+            || cells[..lane].iter().flatten().any(|said| said.ink == TextKind::Fault);
         Borrowed { left: if is_taken { 0 } else { left.saturating_sub(PLATE * 2) }, right }
     }
 }
@@ -51,7 +51,7 @@ fn is_blank(layout: &Layout, step: usize, lane: usize) -> bool {
         let is_faint = matches!(span.shape, Shape::Band | Shape::Dead);
         span.lane == lane && !is_faint && (span.from..=span.to).contains(&step)
     };
-    layout.lanes[lane].kind != Kind::Store
+    layout.lanes[lane].kind != LaneKind::Store
         && !layout.spans.iter().any(is_drawn)
         && !layout.points.iter().any(|point| (point.step, point.lane) == (step, lane))
         && !is_sending(layout, step, lane)
@@ -70,7 +70,7 @@ pub(super) fn plate(
     (step, lane): (usize, usize),
     places: &[Place],
 ) -> Plate {
-    let faults = || cells[lane].iter().filter(|said| said.ink == Ink::Fault);
+    let faults = || cells[lane].iter().filter(|said| said.ink == TextKind::Fault);
     let Some(least) = faults().map(|it| least_width(&it.words, Squeeze::Phrases)).max() else {
         return Plate::default();
     };

@@ -19,12 +19,12 @@ use self::columns::{
 };
 use self::faults::{PLATE, Plate};
 use self::rows::{BAND, LID, LINE, Row, band_name, fault_drop, is_crossed, lifted, lowered};
-use self::words::Ink;
-use crate::layout::{Badge, Flight, Layout, Point, Shape, Span};
-use crate::model::{Impact, Kind, Timeline, Verdict};
+use self::words::TextKind;
+use crate::layout::{Layout, PlacedArrow, PlacedEffect, PlacedMark, Shape, Span};
+use crate::model::{Impact, LaneKind, Timeline, Verdict};
 use crate::svg::{
-    Align, Canvas, DOT, HEAD_LENGTH, Heading, Layer, NOTCH, ORDER, SHAFT_GAP, bolt, circle, cursor,
-    escape, inked, measure, path, rect, strike, stripes, text, tinted, tone, verdict_class,
+    Align, Canvas, DOT, Direction, HEAD_LENGTH, Layer, NOTCH, ORDER, SHAFT_GAP, bolt, circle,
+    cursor, escape, inked, measure, path, rect, strike, stripes, text, tinted, tone, verdict_class,
 };
 
 /// レーンの名前を書く上の余白。
@@ -74,9 +74,9 @@ impl Timeline {
         let mut names = String::new();
         for (index, lane) in layout.lanes.iter().enumerate() {
             let before = match lane.kind {
-                Kind::Band => continue,
-                Kind::Store => inked(lane.brief()) / 2,
-                Kind::Actor | Kind::Service | Kind::Node => HALF,
+                LaneKind::Band => continue,
+                LaneKind::Store => inked(lane.brief()) / 2,
+                LaneKind::Actor | LaneKind::Service | LaneKind::Node => HALF,
             };
             let x = figure.x(index).saturating_sub(before);
             let name = escape(lane.brief()).replace('"', "&quot;");
@@ -157,14 +157,14 @@ impl<'a> Vertical<'a> {
     }
 
     /// レーン `lane` の描き方。
-    fn kind(&self, lane: usize) -> Kind {
+    fn kind(&self, lane: usize) -> LaneKind {
         self.layout.lanes[lane].kind
     }
 
     /// 棒の真ん中。箱では箱の真ん中。
     fn x(&self, lane: usize) -> usize {
         let Place { left, width, .. } = self.columns.places[lane];
-        if self.kind(lane) == Kind::Store { left + width / 2 } else { left + BEFORE }
+        if self.kind(lane) == LaneKind::Store { left + width / 2 } else { left + BEFORE }
     }
 
     /// 印と矢印の縦の位置。
@@ -193,9 +193,9 @@ impl<'a> Vertical<'a> {
             let x = self.x(lane);
             let name = self.layout.lanes[lane].brief();
             match self.kind(lane) {
-                Kind::Band => {}
-                Kind::Store => names += &text("tl-value tl-strong", x, y, name),
-                Kind::Actor | Kind::Service | Kind::Node => {
+                LaneKind::Band => {}
+                LaneKind::Store => names += &text("tl-value tl-strong", x, y, name),
+                LaneKind::Actor | LaneKind::Service | LaneKind::Node => {
                     names += &text("tl-head-name", x - HALF, y, name);
                     self.canvas.under(&path("tl-lane", &format!("M{x} {HEADER}V{bottom}")));
                 }
@@ -264,7 +264,7 @@ impl<'a> Vertical<'a> {
     }
 
     /// 上の縁が `top` の印から、箱の中の失われた値へ上る矢印。間にほかの言葉があれば、引かない。
-    fn point_at_lost(&mut self, badge: &Badge, top: usize) {
+    fn point_at_lost(&mut self, badge: &PlacedEffect, top: usize) {
         let Some(Span { lane, from, shape: Shape::Box, .. }) = badge.erased else { return };
         let mut between = self.rows.iter().take(badge.step).skip(from + 1);
         let is_blocked =
@@ -275,12 +275,12 @@ impl<'a> Vertical<'a> {
             return;
         }
         let line = path("tl-cause", &format!("M{x} {top}V{}", tip + SHAFT_GAP));
-        let head = Heading::Up.arrowhead("tl-cause-head", (x, tip));
+        let head = Direction::Up.arrowhead("tl-cause-head", (x, tip));
         self.canvas.effect(Layer::Flights, badge, &(line + &head));
     }
 
     /// 失われた値に取り消し線を引き、枠線で囲む。
-    fn strike_out(&mut self, badge: &Badge) {
+    fn strike_out(&mut self, badge: &PlacedEffect) {
         let Some(span) = &badge.erased else { return };
         let lane = span.lane;
 
@@ -288,7 +288,7 @@ impl<'a> Vertical<'a> {
         let (x, baseline) = self.origin(span.from, lane);
         let align = if span.shape == Shape::Box { Align::Centre } else { Align::Left };
         let lines = self.rows[span.from].lines[lane].iter().enumerate();
-        for (index, line) in lines.filter(|(_, line)| line.ink == Ink::State) {
+        for (index, line) in lines.filter(|(_, line)| line.ink == TextKind::State) {
             let drawn = strike((x, baseline + index * LINE), align, &line.words);
             self.canvas.effect(Layer::Words, badge, &drawn);
         }
@@ -298,7 +298,7 @@ impl<'a> Vertical<'a> {
         let Place { left, width, .. } = self.columns.places[lane];
         let top = self.y(span.from);
         let height = self.y(until) - top;
-        let half = if self.kind(lane) == Kind::Node { NODE } else { HALF };
+        let half = if self.kind(lane) == LaneKind::Node { NODE } else { HALF };
         let frame = match span.shape {
             Shape::Box => rect("tl-erased", left, top - LID, width, height),
             _ => rect("tl-erased", self.x(lane) - half, top, half * 2, height),
@@ -314,7 +314,7 @@ impl<'a> Vertical<'a> {
         let height = end - y;
         let tone = tone(span.tone);
         let Place { left, width, .. } = self.columns.places[span.lane];
-        let is_node = self.kind(span.lane) == Kind::Node;
+        let is_node = self.kind(span.lane) == LaneKind::Node;
         let bar = |class: &str, half: usize| {
             rect(&format!("{class}{tone}"), x - half, y, half * 2, height)
         };
@@ -341,7 +341,8 @@ impl<'a> Vertical<'a> {
     /// 名前は、始まる手の言葉の下に書く。
     fn draw_band(&mut self, span: &Span) {
         // 手を打つものがなければ、敷くところもない。
-        let actors = (0..self.layout.lanes.len()).filter(|lane| self.kind(*lane) == Kind::Actor);
+        let actors =
+            (0..self.layout.lanes.len()).filter(|lane| self.kind(*lane) == LaneKind::Actor);
         let places: Vec<Place> = actors.map(|lane| self.columns.places[lane]).collect();
         let (Some(first), Some(last)) = (places.first(), places.last()) else { return };
         let top = self.y(span.from);
@@ -364,7 +365,7 @@ impl<'a> Vertical<'a> {
     }
 
     /// 送った行のレーンから、届いた行のレーンへ。途中にある間は、送ったレーンのすぐ左を下る。
-    fn draw_flight(&mut self, flight: &Flight) {
+    fn draw_flight(&mut self, flight: &PlacedArrow) {
         let goes_right = flight.from < flight.to;
         let y = self.y(flight.step);
         let (left_edge, right_edge) = self.edges(flight.from);
@@ -375,7 +376,7 @@ impl<'a> Vertical<'a> {
         if flight.sent != flight.step {
             let sent = self.y(flight.sent);
             // ノードの棒は太い。その縁に重ねない。
-            let wider = if self.kind(flight.from) == Kind::Node { NODE - HALF } else { 0 };
+            let wider = if self.kind(flight.from) == LaneKind::Node { NODE - HALF } else { 0 };
             let aside = left_edge.saturating_sub(wider + FLIGHT + flight.level * STACK);
             let line = format!("M{left_edge} {sent}H{aside}V{y}");
             // 封筒は、送った行の下の端の近くに置く。
@@ -386,7 +387,7 @@ impl<'a> Vertical<'a> {
 
         // ノードへの線は判定の丸の中心まで、ほかの線は矢じりの途中まで引く。
         let reached = match self.kind(flight.to) {
-            Kind::Node => self.x(flight.to),
+            LaneKind::Node => self.x(flight.to),
             _ if goes_right => self.tip(flight) - SHAFT_GAP,
             _ => self.tip(flight) + SHAFT_GAP,
         };
@@ -394,7 +395,7 @@ impl<'a> Vertical<'a> {
     }
 
     /// 矢の先の横の位置。
-    fn tip(&self, flight: &Flight) -> usize {
+    fn tip(&self, flight: &PlacedArrow) -> usize {
         let goes_right = flight.from < flight.to;
         let sender = self.columns.places[flight.from];
         let (left_edge, right_edge) = self.edges(flight.to);
@@ -409,11 +410,13 @@ impl<'a> Vertical<'a> {
     }
 
     /// 矢の先か、届いたものの判定の丸。
-    fn draw_arrow_end(&mut self, flight: &Flight) {
-        let heading = if flight.from < flight.to { Heading::Right } else { Heading::Left };
+    fn draw_arrow_end(&mut self, flight: &PlacedArrow) {
+        let heading = if flight.from < flight.to { Direction::Right } else { Direction::Left };
         let y = self.y(flight.step);
         match self.kind(flight.to) {
-            Kind::Node => self.canvas.round(self.layout, flight, heading, (self.x(flight.to), y)),
+            LaneKind::Node => {
+                self.canvas.round(self.layout, flight, heading, (self.x(flight.to), y))
+            }
             _ => self.canvas.head(self.layout, flight, heading, (self.tip(flight), y)),
         }
     }
@@ -422,23 +425,23 @@ impl<'a> Vertical<'a> {
     fn edges(&self, lane: usize) -> (usize, usize) {
         let place = self.columns.places[lane];
         match self.kind(lane) {
-            Kind::Store => (place.left, place.right()),
+            LaneKind::Store => (place.left, place.right()),
             _ => (self.x(lane) - HALF, self.x(lane) + HALF),
         }
     }
 
     /// 印。手を打つものでは丸、ほかでは棒や箱を横切る線になる。
-    fn draw_point(&mut self, point: &Point) {
+    fn draw_point(&mut self, point: &PlacedMark) {
         let x = self.x(point.lane);
         let y = self.y(point.step);
         let tone = tone(self.layout.lanes[point.lane].tone);
         let mark = match self.kind(point.lane) {
-            Kind::Band => String::new(),
-            Kind::Actor => circle(&format!("tl-act{tone}"), x, y, DOT),
-            Kind::Service | Kind::Node => {
+            LaneKind::Band => String::new(),
+            LaneKind::Actor => circle(&format!("tl-act{tone}"), x, y, DOT),
+            LaneKind::Service | LaneKind::Node => {
                 path("tl-note", &format!("M{} {y}h{NOTCH}", x - NOTCH / 2))
             }
-            Kind::Store => {
+            LaneKind::Store => {
                 let Place { left, width, .. } = self.columns.places[point.lane];
                 path("tl-note", &format!("M{left} {}h{width}", y - LID))
             }
@@ -455,10 +458,10 @@ impl<'a> Vertical<'a> {
         let lines = &lines[lane];
         let kind = self.kind(lane);
         let baseline = match kind {
-            Kind::Store => y + BASELINE + lowered(self.layout, lane, step),
+            LaneKind::Store => y + BASELINE + lowered(self.layout, lane, step),
             _ if !is_crossed(self.layout, step) => y + BASELINE,
             // 1 行の高さに、線から離す分の 2 を足して下げる。
-            Kind::Node => y + LINE + 2,
+            LaneKind::Node => y + LINE + 2,
             _ => {
                 // 最後の行が、線のすぐ上に来るようにする。
                 let lift = lifted(self.layout, &self.columns.places, lines, lane, step);
@@ -466,8 +469,8 @@ impl<'a> Vertical<'a> {
             }
         };
         let beside = match kind {
-            Kind::Store => 0,
-            Kind::Node => BESIDE_NODE,
+            LaneKind::Store => 0,
+            LaneKind::Node => BESIDE_NODE,
             _ => BESIDE,
         };
         (self.x(lane) + beside, baseline)
@@ -483,7 +486,7 @@ impl<'a> Vertical<'a> {
             x = self.columns.places[lane].left - width;
         }
         let (class, left, bolt) = match self.kind(lane) {
-            Kind::Store => {
+            LaneKind::Store => {
                 ("tl-value", x - width / 2, bolt(self.columns.places[lane].left, y - LID))
             }
             _ => ("tl-word", x, bolt(self.x(lane), *y)),
@@ -501,7 +504,7 @@ impl<'a> Vertical<'a> {
     /// 1 つの手の、1 つのレーンの言葉。
     fn draw_cell(&mut self, step: usize, lane: usize) {
         let (x, baseline) = self.origin(step, lane);
-        let class = if self.kind(lane) == Kind::Store { "tl-value" } else { "tl-word" };
+        let class = if self.kind(lane) == LaneKind::Store { "tl-value" } else { "tl-word" };
         let mut drawn = String::new();
         for (index, line) in self.rows[step].lines[lane].iter().enumerate() {
             let class = match line.verdict {

@@ -3,9 +3,9 @@
 use super::badges::{Strip, strips};
 use super::columns::{BEFORE, BESIDE, Columns, HALF, Place};
 use super::faults::{Plate, plate};
-use super::words::{Cells, Ink, Said};
+use super::words::{Cells, Paragraph, TextKind};
 use crate::layout::{Layout, Shape, Span};
-use crate::model::Kind;
+use crate::model::LaneKind;
 use crate::svg::measure;
 
 /// 言葉の 1 行の高さ。
@@ -60,7 +60,7 @@ pub(super) fn rows(
         let mut lines = Cells::new();
         let mut faults = Vec::new();
         for (lane, place) in places.iter().enumerate() {
-            let others = cell[lane].iter().filter(|said| said.ink != Ink::Fault);
+            let others = cell[lane].iter().filter(|said| said.ink != TextKind::Fault);
             lines.push(others.flat_map(|said| said.wrap(place.room)).collect());
             faults.push(plate(layout, cell, (step, lane), places));
         }
@@ -117,21 +117,21 @@ fn band_name_height(layout: &Layout, places: &[Place], step: usize) -> usize {
 
 /// 折った言葉 `lines` を書くために、印より上と下に要る高さ。
 fn heights(layout: &Layout, places: &[Place], lines: &Cells, step: usize) -> (usize, usize) {
-    let most_lines = |kinds: &[Kind]| {
+    let most_lines = |kinds: &[LaneKind]| {
         let own = layout.lanes.iter().zip(lines).filter(|(lane, _)| kinds.contains(&lane.kind));
         own.map(|(_, lines)| lines.len()).max().unwrap_or_default()
     };
-    let actor_lines = most_lines(&[Kind::Actor, Kind::Service]);
-    let node_lines = most_lines(&[Kind::Node]);
+    let actor_lines = most_lines(&[LaneKind::Actor, LaneKind::Service]);
+    let node_lines = most_lines(&[LaneKind::Node]);
 
     // 箱には、言葉がなくても 1 行の高さを取る。
     let lanes = 0..layout.lanes.len();
-    let boxes = lanes.clone().filter(|lane| layout.lanes[*lane].kind == Kind::Store);
+    let boxes = lanes.clone().filter(|lane| layout.lanes[*lane].kind == LaneKind::Store);
     let box_heights =
         boxes.map(|lane| lines[lane].len().max(1) * LINE + lowered(layout, lane, step));
     // 矢印の下には 1 行を空ける。ただし、害と保護の印は、判定から離さない。
     let is_spaced = is_crossed(layout, step) && layout.badges_at(step).next().is_none();
-    let least = most_lines(&[Kind::Store]).max(1) + usize::from(is_spaced);
+    let least = most_lines(&[LaneKind::Store]).max(1) + usize::from(is_spaced);
     let box_height = box_heights.fold(least * LINE, usize::max);
 
     // 矢印のない行では、どの言葉も印の横から下へ書く。
@@ -150,9 +150,9 @@ fn heights(layout: &Layout, places: &[Place], lines: &Cells, step: usize) -> (us
 pub(super) fn fault_drop(layout: &Layout, lines: &Cells, lane: usize, step: usize) -> usize {
     let others = if lines[lane].is_empty() { 0 } else { lines[lane].len() * LINE + TIP };
     match layout.lanes[lane].kind {
-        Kind::Store => lowered(layout, lane, step) + others.max(TIP),
+        LaneKind::Store => lowered(layout, lane, step) + others.max(TIP),
         _ if !is_crossed(layout, step) => others,
-        Kind::Node => LINE + TIP + others,
+        LaneKind::Node => LINE + TIP + others,
         _ => LINE + 2,
     }
 }
@@ -160,7 +160,7 @@ pub(super) fn fault_drop(layout: &Layout, lines: &Cells, lane: usize, step: usiz
 /// 帯の名前の行。初めの 2 本の棒の間に収まらなければ、短い名前のあとで折る。
 /// それでも長ければ、短い名前だけにする。
 pub(super) fn band_name(layout: &Layout, places: &[Place], span: &Span) -> Vec<String> {
-    let first = layout.lanes.iter().zip(places).find(|(lane, _)| lane.kind == Kind::Actor);
+    let first = layout.lanes.iter().zip(places).find(|(lane, _)| lane.kind == LaneKind::Actor);
     // 手を打つものがなければ帯は描かれないので、書ける幅は 0 とする。
     let room = first.map_or(0, |(_, place)| place.width.saturating_sub(BESIDE + HALF));
     let lane = &layout.lanes[span.lane];
@@ -197,7 +197,7 @@ pub(super) fn lowered(layout: &Layout, lane: usize, step: usize) -> usize {
 pub(super) fn lifted(
     layout: &Layout,
     places: &[Place],
-    lines: &[Said],
+    lines: &[Paragraph],
     lane: usize,
     step: usize,
 ) -> usize {
@@ -212,7 +212,7 @@ pub(super) fn lifted(
             return flight.from == sender;
         }
         // ノードに届く矢じりは、言葉にかからない。
-        if layout.lanes[flight.to].kind == Kind::Node {
+        if layout.lanes[flight.to].kind == LaneKind::Node {
             return false;
         }
         // 言葉は棒の右にあるので、右からこのレーンへ届く矢の先は、いつも言葉の下に来る。

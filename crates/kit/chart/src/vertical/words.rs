@@ -1,7 +1,7 @@
 //! 列に書く言葉と、その折り方。文節の切れ目で折り、幅に収まらない文節だけを、さらに分ける。
 
-use crate::layout::{Flight, Layout, Point, Shape};
-use crate::model::{Kind, Verdict};
+use crate::layout::{Layout, PlacedArrow, PlacedMark, Shape};
+use crate::model::{LaneKind, Verdict};
 use crate::phrases::{is_kanji, is_okurigana, phrases};
 use crate::svg::{judged, measure, signed};
 
@@ -12,16 +12,16 @@ const LONG_WORD: usize = 6;
 
 /// 1 つの段落か、それを折った 1 行。
 #[derive(Clone)]
-pub(super) struct Said {
+pub(super) struct Paragraph {
     pub words: String,
     /// 印や矢印の判定。判定のない言葉では `None`
     pub verdict: Option<Verdict>,
-    pub ink: Ink,
+    pub ink: TextKind,
 }
 
 /// 言葉の種類。
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Ink {
+pub(super) enum TextKind {
     /// レーンの様子
     State,
     /// 故障
@@ -44,12 +44,15 @@ pub(super) enum Squeeze {
 }
 
 /// 1 つの手の、レーンごとの言葉。
-pub(super) type Cells = Vec<Vec<Said>>;
+pub(super) type Cells = Vec<Vec<Paragraph>>;
 
-impl Said {
+impl Paragraph {
     /// 幅 `width` で折った行。
-    pub(super) fn wrap(&self, width: usize) -> Vec<Said> {
-        wrap_evenly(&self.words, width).into_iter().map(|words| Said { words, ..*self }).collect()
+    pub(super) fn wrap(&self, width: usize) -> Vec<Paragraph> {
+        wrap_evenly(&self.words, width)
+            .into_iter()
+            .map(|words| Paragraph { words, ..*self })
+            .collect()
     }
 }
 
@@ -59,34 +62,34 @@ pub(super) fn cells(layout: &Layout) -> Vec<Cells> {
     let mut add = |step: usize, lane: usize, words: &str, verdict, ink| {
         // 言葉のない印や区間は、行を取らない。
         if !words.trim().is_empty() {
-            cells[step][lane].push(Said { words: words.trim().to_owned(), verdict, ink });
+            cells[step][lane].push(Paragraph { words: words.trim().to_owned(), verdict, ink });
         }
     };
     for point in &layout.points {
-        add(point.step, point.lane, &judged(point), point.verdict, Ink::Other);
+        add(point.step, point.lane, &judged(point), point.verdict, TextKind::Other);
     }
     for span in layout.spans.iter().filter(|span| span.shape != Shape::Band) {
-        add(span.from, span.lane, &span.label, None, Ink::State);
+        add(span.from, span.lane, &span.label, None, TextKind::State);
     }
     for flight in &layout.flights {
-        add(flight.step, flight.from, &layout.late_words(flight), None, Ink::Other);
+        add(flight.step, flight.from, &layout.late_words(flight), None, TextKind::Other);
         let (lane, words) = flight_words(layout, flight);
-        add(flight.step, lane, &words, Some(flight.verdict), Ink::Other);
+        add(flight.step, lane, &words, Some(flight.verdict), TextKind::Other);
     }
     // 箱の値に添える言葉は、判定の下に書く。
     for span in &layout.spans {
-        add(span.from, span.lane, &span.note, None, Ink::Other);
+        add(span.from, span.lane, &span.note, None, TextKind::Other);
     }
-    for Point { lane, step, label, .. } in &layout.faults {
-        add(*step, *lane, label, None, Ink::Fault);
+    for PlacedMark { lane, step, label, .. } in &layout.faults {
+        add(*step, *lane, label, None, TextKind::Fault);
     }
     cells
 }
 
 /// 矢印の言葉を書くレーンと、その言葉。
-fn flight_words(layout: &Layout, flight: &Flight) -> (usize, String) {
+fn flight_words(layout: &Layout, flight: &PlacedArrow) -> (usize, String) {
     match (layout.lanes[flight.to].kind, flight.verdict) {
-        (Kind::Node, _) | (_, Verdict::Yes) => (flight.to, flight.label.clone()),
+        (LaneKind::Node, _) | (_, Verdict::Yes) => (flight.to, flight.label.clone()),
         // 届かないものは、送ったところに書く。
         (_, Verdict::Lost | Verdict::Pending) => (flight.from, flight.label.clone()),
         (_, Verdict::No) => (flight.to, signed(flight.verdict, &flight.label)),

@@ -1,6 +1,6 @@
 //! 害と保護の規則。起きた手にだけ印があり、失われた値には取り消し線が引かれること。
 
-use chart::{Effect, Impact, Kind, Lane, State, Timeline, Verdict};
+use chart::{Effect, Impact, Lane, LaneKind, State, Timeline, Verdict};
 use roxmltree::Node;
 
 use crate::element::{extent, is, is_within, pieces, step_of};
@@ -145,7 +145,7 @@ fn a_protection_outweighs_a_harm_only_if_the_harm_is_containable() {
 
 #[test]
 fn a_badge_stands_just_right_of_an_arrow_that_passes_under_its_lane() {
-    let lanes = vec![Lane::new("A", Kind::Actor), Lane::new("行", Kind::Store)];
+    let lanes = vec![Lane::new("A", LaneKind::Actor), Lane::new("行", LaneKind::Store)];
     let timeline = Builder::new("矢印の通る印", lanes)
         .step(1, "A が書いた。")
         .arrow("A", "行", Verdict::Yes, "")
@@ -160,7 +160,7 @@ fn a_badge_stands_just_right_of_an_arrow_that_passes_under_its_lane() {
 }
 
 /// 箱ではなく、棒に書いた値が失われる。手 1 で書いた値を、手 2 が消す。
-fn lost_bar(kind: Kind) -> Timeline {
+fn lost_bar(kind: LaneKind) -> Timeline {
     Builder::new("棒の値が消える", vec![Lane::new("N1", kind)])
         .step(1, "A が取得した。")
         .state("N1", State::solid("A のキー"))
@@ -172,7 +172,7 @@ fn lost_bar(kind: Kind) -> Timeline {
 
 #[test]
 fn the_line_from_a_badge_points_at_the_middle_of_the_words_of_a_lost_bar() {
-    with(&lost_bar(Kind::Service), Form::Horizontal, |parsed| {
+    with(&lost_bar(LaneKind::Service), Form::Horizontal, |parsed| {
         let lost = parsed.area_of("A のキー");
         let head = extent(&parsed.of_class("tl-cause-head")[0]);
         assert_eq!(head.middle().0, lost.middle().0);
@@ -181,7 +181,7 @@ fn the_line_from_a_badge_points_at_the_middle_of_the_words_of_a_lost_bar() {
 
 #[test]
 fn the_frame_of_a_lost_bar_lies_on_its_outline() {
-    for (kind, bar) in [(Kind::Service, "tl-holds"), (Kind::Node, "tl-node")] {
+    for (kind, bar) in [(LaneKind::Service, "tl-holds"), (LaneKind::Node, "tl-node")] {
         for form in Form::BOTH {
             with(&lost_bar(kind), form, |parsed| {
                 let area = |class| extent(&parsed.of_class(class)[0]);

@@ -1,7 +1,9 @@
 //! テストに使う時系列。素のデータで書く。言葉は何でもよく、描く側はその意味を知らない。
 
 use chart::Verdict::{Lost, No, Yes};
-use chart::{Arrow, Effect, Kind, Lane, Mark, State, Step, Stop, TimeUnit, Timeline, Verdict};
+use chart::{
+    Arrow, Effect, Lane, LaneKind, Mark, State, Stop, TimeUnit, Timeline, TimelineStep, Verdict,
+};
 
 /// 書きかけの時系列。印や様子は、最後に足した手につく。`step` を呼ぶ前なら、手 0 につく。
 pub(crate) struct Builder(Timeline);
@@ -14,12 +16,12 @@ impl Builder {
 
     /// 次の手に移る。
     pub(crate) fn step(mut self, time: u64, words: &str) -> Builder {
-        self.0.steps.push(Step::at(time, words));
+        self.0.steps.push(TimelineStep::at(time, words));
         self
     }
 
     /// 今書いている手。
-    fn now(&mut self) -> &mut Step {
+    fn now(&mut self) -> &mut TimelineStep {
         self.0.steps.last_mut().unwrap()
     }
 
@@ -142,32 +144,32 @@ pub(crate) fn paused(state: State) -> State {
 
 /// 二重取得の帯と、`actors` のレーン。色は、1 番から順につける。
 fn actor_lanes(actors: &[&str]) -> Vec<Lane> {
-    let mut lanes = vec![Lane::new("二重取得", Kind::Band).short("二重")];
+    let mut lanes = vec![Lane::new("二重取得", LaneKind::Band).short("二重")];
     let toned = actors.iter().zip(1..);
-    lanes.extend(toned.map(|(name, tone)| Lane::new(name, Kind::Actor).tone(tone)));
+    lanes.extend(toned.map(|(name, tone)| Lane::new(name, LaneKind::Actor).tone(tone)));
     lanes
 }
 
 /// [`actor_lanes`] に、ロックのレーンを足したもの。
 fn lock_lanes(actors: &[&str]) -> Vec<Lane> {
     let mut lanes = actor_lanes(actors);
-    lanes.push(Lane::new("ロック", Kind::Service));
+    lanes.push(Lane::new("ロック", LaneKind::Service));
     lanes
 }
 
 /// [`lock_lanes`] に、値の箱を足したもの。
 fn lock_and_row_lanes(actors: &[&str]) -> Vec<Lane> {
     let mut lanes = lock_lanes(actors);
-    lanes.push(Lane::new("row-42", Kind::Store));
+    lanes.push(Lane::new("row-42", LaneKind::Store));
     lanes
 }
 
 /// 2 人と棚のある、手 0 だけの時系列。
 pub(crate) fn blank() -> Builder {
     let lanes = vec![
-        Lane::new("A", Kind::Actor),
-        Lane::new("B", Kind::Actor),
-        Lane::new("棚", Kind::Store),
+        Lane::new("A", LaneKind::Actor),
+        Lane::new("B", LaneKind::Actor),
+        Lane::new("棚", LaneKind::Store),
     ];
     Builder::new("題", lanes)
 }
@@ -207,7 +209,7 @@ pub(crate) fn hand_over() -> Timeline {
         .acquired(0, "A", 1)
         .step(6, "A がリースを延長した。")
         .mark("A", "延長")
-        .state("ロック", State::solid("A #1 ~16").by("A").going_on("~16"))
+        .state("ロック", State::solid("A #1 ~16").by("A").continued("~16"))
         .step(6, "A がロックを解放した。")
         .mark("A", "解放")
         .cleared("A")
@@ -327,7 +329,7 @@ pub(crate) fn nothing() -> Timeline {
 /// 二重取得の帯、A と B、5 つのノードのレーン。
 fn five_nodes() -> Vec<Lane> {
     let mut lanes = actor_lanes(&["A", "B"]);
-    lanes.extend((1..=5).map(|node| Lane::new(&format!("N{node}"), Kind::Node)));
+    lanes.extend((1..=5).map(|node| Lane::new(&format!("N{node}"), LaneKind::Node)));
     lanes
 }
 
@@ -437,11 +439,11 @@ pub(crate) fn stacked() -> Timeline {
 /// 2 つの帯と、止まった人と落ちた人。
 pub(crate) fn alarms() -> Timeline {
     let lanes = vec![
-        Lane::new("重なり", Kind::Band),
-        Lane::new("人手不足", Kind::Band).short("不足"),
-        Lane::new("A", Kind::Actor).tone(1),
-        Lane::new("B", Kind::Actor).tone(2),
-        Lane::new("使われない帯", Kind::Band),
+        Lane::new("重なり", LaneKind::Band),
+        Lane::new("人手不足", LaneKind::Band).short("不足"),
+        Lane::new("A", LaneKind::Actor).tone(1),
+        Lane::new("B", LaneKind::Actor).tone(2),
+        Lane::new("使われない帯", LaneKind::Band),
     ];
     Builder::new("二つの注意", lanes)
         .step(0, "A が始めた。")
@@ -467,10 +469,10 @@ pub(crate) fn alarms() -> Timeline {
 /// ノードからノードへ複製し、フェイルオーバーする。
 fn failover() -> Timeline {
     let lanes = vec![
-        Lane::new("A", Kind::Actor).tone(1),
-        Lane::new("甲", Kind::Node).tone(3),
-        Lane::new("乙", Kind::Node).tone(4),
-        Lane::new("row-42", Kind::Store),
+        Lane::new("A", LaneKind::Actor).tone(1),
+        Lane::new("甲", LaneKind::Node).tone(3),
+        Lane::new("乙", LaneKind::Node).tone(4),
+        Lane::new("row-42", LaneKind::Store),
     ];
     Builder::new("役目が移る", lanes)
         .state("甲", State::solid("主"))
@@ -485,7 +487,7 @@ fn failover() -> Timeline {
         .mark("甲", "停電")
         .crashed("甲")
         .step(3, "乙が主になった。")
-        .state("乙", State::solid("主").going_on("昇格"))
+        .state("乙", State::solid("主").continued("昇格"))
         .step(4, "乙の書き込みが受理された。")
         .arrow("乙", "row-42", Yes, "x=0")
         .row("x=0")
@@ -501,13 +503,13 @@ fn failover() -> Timeline {
 /// 1 つのところに、いくつもの言葉と矢印が重なる。
 fn tangled() -> Timeline {
     let lanes = vec![
-        Lane::new("帯", Kind::Band),
-        Lane::new("店主", Kind::Actor).tone(1),
-        Lane::new("帳場", Kind::Service).tone(4),
-        Lane::new("表の棚", Kind::Store),
-        Lane::new("甲", Kind::Node).tone(3),
-        Lane::new("奥の棚", Kind::Store),
-        Lane::new("客人", Kind::Actor).tone(2),
+        Lane::new("帯", LaneKind::Band),
+        Lane::new("店主", LaneKind::Actor).tone(1),
+        Lane::new("帳場", LaneKind::Service).tone(4),
+        Lane::new("表の棚", LaneKind::Store),
+        Lane::new("甲", LaneKind::Node).tone(3),
+        Lane::new("奥の棚", LaneKind::Store),
+        Lane::new("客人", LaneKind::Actor).tone(2),
     ];
     Builder::new("入り組んだ一日", lanes)
         .state("表の棚", State::idle("林檎を三つ"))
@@ -541,7 +543,7 @@ fn tangled() -> Timeline {
         .arrow("甲", "帳場", Yes, "鳴った")
         .late("客人", "表の棚", 3, No, "閉じている")
         .late("店主", "甲", 4, No, "静かに")
-        .state("甲", State::hollow("余韻").going_on("止む"))
+        .state("甲", State::hollow("余韻").continued("止む"))
         .step(14, "客人が表の棚に返した。")
         .mark("客人", "返す")
         .arrow("客人", "表の棚", Yes, "返した")

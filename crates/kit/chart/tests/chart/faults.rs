@@ -1,18 +1,19 @@
 //! 故障の印。
 
-use chart::{Kind, Lane, Pen, State, Stop, TimeUnit};
+use chart::{Lane, LaneKind, Pen, State, Stop, TimeUnit};
 
 use crate::element::extent;
 use crate::parsed::{Form, no_faults};
 
 #[test]
 fn a_pause_and_a_delay_tell_their_length_once_they_end() {
-    let mut pen = Pen::new("題", vec![Lane::new("A", Kind::Actor), Lane::new("棚", Kind::Store)]);
+    let mut pen =
+        Pen::new("題", vec![Lane::new("A", LaneKind::Actor), Lane::new("棚", LaneKind::Store)]);
     pen.end(0);
     pen.fault("A", "遅延", "遅れる。");
     pen.end(100);
     for (time, stop) in [(200, Some(Stop::Paused)), (900, None), (1_000, Some(Stop::Paused))] {
-        pen.look("A", State::default().stopped(stop));
+        pen.set_state("A", State::default().stopped(stop));
         if stop.is_some() {
             pen.fault("A", "停止", "止まる。")
         } else {

@@ -1,6 +1,6 @@
 //! 横の図の規則。時間は左から右へ進み、どの段も、どの列も、決まったところにあること。
 
-use chart::{Kind, Lane, Shape, Span, State, Verdict};
+use chart::{Lane, LaneKind, Shape, Span, State, Verdict};
 
 use crate::element::{extent, is, path, rect, step_of, width, words};
 use crate::examples::{Builder, all, blank, hand_over, lost_on_the_way};
@@ -10,7 +10,7 @@ use crate::parsed::{Form, Parsed, each_in, sorted, with};
 fn lane_ys(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
     let mut lines = parsed.of_class("tl-lane").into_iter();
     let y = |lane: &Lane| match lane.kind {
-        Kind::Band => None,
+        LaneKind::Band => None,
         _ => Some(path(&lines.next().unwrap())[0].1),
     };
     let ys = parsed.layout.lanes.iter().map(y).collect();
@@ -58,7 +58,7 @@ fn the_names_stand_left_of_the_lanes_on_their_lines() {
 
 #[test]
 fn a_long_name_of_a_lane_moves_the_lanes_to_the_right() {
-    let lanes = vec![Lane::new("とても長い名前のレーン", Kind::Actor)];
+    let lanes = vec![Lane::new("とても長い名前のレーン", LaneKind::Actor)];
     let timeline = Builder::new("題", lanes).step(0, "").done();
     with(&timeline, Form::Horizontal, |parsed| {
         assert!(parsed.middles()[0] > width("とても長い名前のレーン"));
@@ -205,7 +205,7 @@ fn an_arrow_leaves_its_lane_and_heads_for_another() {
 
             // どこで終わるかは、宛先の種類と判定で決まる。
             let rest = (to - end_y) * direction;
-            if parsed.layout.lanes[flight.to].kind == Kind::Node {
+            if parsed.layout.lanes[flight.to].kind == LaneKind::Node {
                 assert_eq!(rest, 0, "{}: 丸の真ん中まで", parsed.name);
             } else if flight.verdict == Verdict::Lost {
                 // 送った段に添えた言葉の高さで消え、宛先には触れない。
@@ -286,7 +286,8 @@ fn a_round_with_its_verdict_stands_on_a_node_that_is_reached() {
         let columns = parsed.middles();
         let ys = lane_ys(parsed);
         let flights = parsed.layout.flights.iter();
-        let reached = flights.filter(|flight| parsed.layout.lanes[flight.to].kind == Kind::Node);
+        let reached =
+            flights.filter(|flight| parsed.layout.lanes[flight.to].kind == LaneKind::Node);
         let rounds = parsed.of_class("tl-round");
         for flight in reached {
             let class = match flight.verdict {
@@ -306,7 +307,7 @@ fn a_round_with_its_verdict_stands_on_a_node_that_is_reached() {
 #[test]
 fn changing_only_the_labels_of_verdicts_changes_no_column() {
     let written = |label: &str| {
-        let lanes = vec![Lane::new("A", Kind::Actor), Lane::new("棚", Kind::Store)];
+        let lanes = vec![Lane::new("A", LaneKind::Actor), Lane::new("棚", LaneKind::Store)];
         let builder = Builder::new("題", lanes).step(0, "").mark("A", "書く");
         builder.arrow("A", "棚", Verdict::Yes, label).step(0, "").done()
     };
@@ -327,7 +328,7 @@ fn its_width_is_told_without_drawing_it() {
 
 #[test]
 fn words_moved_aside_by_an_arrow_end_before_those_of_the_next_column() {
-    let lanes = ["A", "B"].map(|name| Lane::new(name, Kind::Actor)).into();
+    let lanes = ["A", "B"].map(|name| Lane::new(name, LaneKind::Actor)).into();
     let timeline = Builder::new("矢印をよけた言葉", lanes)
         .step(1, "B が通知を受け取った。")
         .arrow("A", "B", Verdict::Yes, "")
@@ -342,7 +343,7 @@ fn words_moved_aside_by_an_arrow_end_before_those_of_the_next_column() {
 
 #[test]
 fn a_band_listed_below_every_actor_covers_only_its_own_name() {
-    let lanes = vec![Lane::new("A", Kind::Actor), Lane::new("帯", Kind::Band)];
+    let lanes = vec![Lane::new("A", LaneKind::Actor), Lane::new("帯", LaneKind::Band)];
     let timeline = Builder::new("題", lanes).step(0, "").state("帯", State::solid("")).done();
     with(&timeline, Form::Horizontal, |parsed| {
         let band = rect(&parsed.of_class("tl-band")[0]);

@@ -1,19 +1,19 @@
 //! その場でこしらえた系。描く側に何も足さずに、どの形でも描けること。
 
-use chart::{Kind, Lane, State, Step, Stop, TimeUnit, Timeline, Verdict};
+use chart::{Lane, LaneKind, State, Stop, TimeUnit, Timeline, TimelineStep, Verdict};
 
 use crate::examples::{Builder, still};
 
 /// 厨房。注文を受け、火口を取り合い、皿を運ぶ。
 pub(crate) fn kitchen() -> Timeline {
     let lanes = vec![
-        Lane::new("火口が足りない", Kind::Band).short("不足"),
-        Lane::new("給仕", Kind::Actor).tone(1),
-        Lane::new("料理長", Kind::Actor).tone(5),
-        Lane::new("伝票", Kind::Service),
-        Lane::new("左", Kind::Node),
-        Lane::new("右", Kind::Node),
-        Lane::new("棚", Kind::Store),
+        Lane::new("火口が足りない", LaneKind::Band).short("不足"),
+        Lane::new("給仕", LaneKind::Actor).tone(1),
+        Lane::new("料理長", LaneKind::Actor).tone(5),
+        Lane::new("伝票", LaneKind::Service),
+        Lane::new("左", LaneKind::Node),
+        Lane::new("右", LaneKind::Node),
+        Lane::new("棚", LaneKind::Store),
     ];
     Builder::new("昼の厨房", lanes)
         .state("伝票", State::idle("(なし)"))
@@ -45,17 +45,17 @@ pub(crate) fn kitchen() -> Timeline {
         .mark("給仕", "運ぶ")
         .arrow("給仕", "棚", Verdict::Yes, "")
         .state("棚", State::idle("(空)"))
-        .state("伝票", State::solid("一皿").by("給仕").going_on("残り一皿"))
+        .state("伝票", State::solid("一皿").by("給仕").continued("残り一皿"))
         .fact("待ち客", "1")
         .done()
 }
 
 #[test]
 fn a_crossing_needs_neither_actors_nor_arrows() {
-    let lights = ["北", "東"].map(|name| Lane::new(name, Kind::Node).tone(4)).to_vec();
+    let lights = ["北", "東"].map(|name| Lane::new(name, LaneKind::Node).tone(4)).to_vec();
     let mut timeline = Timeline::new("信号", TimeUnit::Seconds, lights);
     for (time, (go, stop)) in [(0, ("北", "東")), (30, ("東", "北"))] {
-        let mut step = Step::at(time, "替わった。");
+        let mut step = TimelineStep::at(time, "替わった。");
         step.change(go, State::solid("青"));
         step.change(stop, State::hollow("赤"));
         timeline.steps.push(step);

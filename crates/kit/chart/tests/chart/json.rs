@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use chart::{
-    Arrow, Bar, Kind, Lane, Mark, State, Step, Stop, TimeUnit, Timeline, VERSION, Verdict,
+    Arrow, Bar, Lane, LaneKind, Mark, State, Stop, TimeUnit, Timeline, TimelineStep, VERSION,
+    Verdict,
 };
 
 use crate::ordinary::everything;
@@ -14,11 +15,11 @@ fn full() -> Timeline {
 
     // すべての種類のレーン。
     let lanes = vec![
-        Lane { name: text("帯"), short: Some(text("お")), kind: Kind::Band, tone: None },
-        Lane { name: text("A"), short: None, kind: Kind::Actor, tone: Some(5) },
-        Lane::new("係", Kind::Service),
-        Lane::new("棚", Kind::Store),
-        Lane::new("甲", Kind::Node),
+        Lane { name: text("帯"), short: Some(text("お")), kind: LaneKind::Band, tone: None },
+        Lane { name: text("A"), short: None, kind: LaneKind::Actor, tone: Some(5) },
+        Lane::new("係", LaneKind::Service),
+        Lane::new("棚", LaneKind::Store),
+        Lane::new("甲", LaneKind::Node),
     ];
 
     // 棒と停止の種類を、2 つの様子で使い切る。
@@ -46,7 +47,7 @@ fn full() -> Timeline {
         verdict,
         label: text("満杯"),
     };
-    let first = Step {
+    let first = TimelineStep {
         time: 3,
         words: text("始まった。"),
         action: text("A: 押す"),
@@ -56,14 +57,14 @@ fn full() -> Timeline {
         changes: BTreeMap::from([(text("係"), paused)]),
         facts: BTreeMap::from([(text("数"), text("1"))]),
     };
-    let second = Step {
+    let second = TimelineStep {
         changes: BTreeMap::from([(text("甲"), dead)]),
         arrows: vec![arrow(1, Verdict::Yes), arrow(2, Verdict::Yes)],
         effects: vec![chart::Effect::harm("係", "消えた").erasing(1)],
-        ..Step::at(3, "続いた。")
+        ..TimelineStep::at(3, "続いた。")
     };
 
-    let steps = vec![Step::at(0, ""), first, second];
+    let steps = vec![TimelineStep::at(0, ""), first, second];
     let title = text("題");
     let unit = TimeUnit::Seconds;
     let outcome = text("消えた。");
@@ -85,8 +86,8 @@ fn everything_that_is_written_is_read_back_as_it_was() {
 #[test]
 fn a_lane_and_a_step_are_written_in_a_line_each_without_what_is_empty() {
     let mut timeline =
-        Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("A", Kind::Actor).tone(1)]);
-    let mut step = Step::at(2, "押した。");
+        Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("A", LaneKind::Actor).tone(1)]);
+    let mut step = TimelineStep::at(2, "押した。");
     step.mark("A", "押す");
     step.change("A", State::solid("").by("A"));
     timeline.steps.push(step);
@@ -147,7 +148,8 @@ fn json_of_another_shape_is_refused() {
 
 #[test]
 fn an_unknown_unit_is_named() {
-    let timeline = Timeline::new("題", TimeUnit::Milliseconds, vec![Lane::new("A", Kind::Actor)]);
+    let timeline =
+        Timeline::new("題", TimeUnit::Milliseconds, vec![Lane::new("A", LaneKind::Actor)]);
     let json = timeline.to_json().unwrap().replace("ミリ秒", "ms");
     let error = Timeline::from_json(&json).unwrap_err();
     assert!(format!("{error} {error:?}").contains("ms"), "{error}");

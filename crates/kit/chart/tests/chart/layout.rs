@@ -1,6 +1,8 @@
 //! 図の組み立ての規則。どの段に、どの列からどの列まで、何を描くか。
 
-use chart::{Flight, Kind, Lane, Layout, Point, Shape, Span, State, Stop, Timeline, Verdict};
+use chart::{
+    Lane, LaneKind, Layout, PlacedArrow, PlacedMark, Shape, Span, State, Stop, Timeline, Verdict,
+};
 
 use crate::examples::{
     Builder, alarms, blank, far_ahead, hand_over, late_packet, nothing, paused, still, takeover,
@@ -17,19 +19,19 @@ fn spans(timeline: &Timeline, name: &str, shape: Shape) -> Vec<(usize, usize)> {
 /// レーン `name` にある印の、(列, 言葉)。
 fn points(timeline: &Timeline, name: &str) -> Vec<(usize, String)> {
     let layout = Layout::of(timeline);
-    let here = |point: &&Point| layout.lanes[point.lane].name == name;
+    let here = |point: &&PlacedMark| layout.lanes[point.lane].name == name;
     layout.points.iter().filter(here).map(|point| (point.step, point.label.clone())).collect()
 }
 
 /// `kind` のレーン「甲」の様子が、手 1 から順に `states` になるもの。
 ///
 /// 色の番号は、「A」が 1、「B」が 2、「甲」が 3 である。「棚」には色がない。
-fn changing(kind: Kind, states: Vec<State>) -> Timeline {
+fn changing(kind: LaneKind, states: Vec<State>) -> Timeline {
     let lanes = vec![
         Lane::new("甲", kind).tone(3),
-        Lane::new("A", Kind::Actor).tone(1),
-        Lane::new("B", Kind::Actor).tone(2),
-        Lane::new("棚", Kind::Store),
+        Lane::new("A", LaneKind::Actor).tone(1),
+        Lane::new("B", LaneKind::Actor).tone(2),
+        Lane::new("棚", LaneKind::Store),
     ];
     let mut builder = Builder::new("題", lanes);
     for state in states {
@@ -42,14 +44,14 @@ fn changing(kind: Kind, states: Vec<State>) -> Timeline {
 type Drawn = (Shape, usize, usize, Option<u8>, String);
 
 /// 「甲」の区間。
-fn drawn(kind: Kind, states: Vec<State>) -> Vec<Drawn> {
+fn drawn(kind: LaneKind, states: Vec<State>) -> Vec<Drawn> {
     let layout = Layout::of(&changing(kind, states));
     let own = layout.spans.into_iter().filter(|span| layout.lanes[span.lane].name == "甲");
     own.map(|span| (span.shape, span.from, span.to, span.tone, span.label)).collect()
 }
 
 /// `kind` のレーンが `state` になったときの、描き方。
-fn shapes(kind: Kind, state: State) -> Vec<Shape> {
+fn shapes(kind: LaneKind, state: State) -> Vec<Shape> {
     drawn(kind, vec![state]).into_iter().map(|(shape, ..)| shape).collect()
 }
 
@@ -80,18 +82,18 @@ fn the_solid_bar_of_an_actor_lies_inside_a_hollow_one_that_goes_on() {
 #[test]
 fn what_lies_below_comes_first() {
     let state = paused(State::solid(""));
-    assert_eq!(shapes(Kind::Actor, state), [Shape::Hollow, Shape::Solid, Shape::Paused]);
+    assert_eq!(shapes(LaneKind::Actor, state), [Shape::Hollow, Shape::Solid, Shape::Paused]);
 }
 
 #[test]
 fn every_kind_of_lane_draws_its_bar_in_its_own_way() {
     let states = [State::idle("x"), State::solid("x"), State::hollow("x")];
     for (kind, expected) in [
-        (Kind::Band, [vec![], vec![Shape::Band], vec![Shape::Band]]),
-        (Kind::Actor, [vec![], vec![Shape::Hollow, Shape::Solid], vec![Shape::Hollow]]),
-        (Kind::Service, [vec![], vec![Shape::Solid], vec![Shape::Hollow]]),
-        (Kind::Node, [vec![], vec![Shape::Solid], vec![Shape::Hollow]]),
-        (Kind::Store, [vec![Shape::Box], vec![Shape::Box], vec![Shape::Box]]),
+        (LaneKind::Band, [vec![], vec![Shape::Band], vec![Shape::Band]]),
+        (LaneKind::Actor, [vec![], vec![Shape::Hollow, Shape::Solid], vec![Shape::Hollow]]),
+        (LaneKind::Service, [vec![], vec![Shape::Solid], vec![Shape::Hollow]]),
+        (LaneKind::Node, [vec![], vec![Shape::Solid], vec![Shape::Hollow]]),
+        (LaneKind::Store, [vec![Shape::Box], vec![Shape::Box], vec![Shape::Box]]),
     ] {
         let found = states.clone().map(|state| shapes(kind, state));
         assert_eq!(found, expected, "{kind:?}");
@@ -103,39 +105,39 @@ fn a_bar_goes_on_only_if_it_says_so_and_looks_the_same() {
     // 続きだと言わなければ、見た目が同じでも別の棒になる。
     let again = vec![State::solid("一"), State::solid("二")];
     assert_eq!(
-        drawn(Kind::Service, again),
+        drawn(LaneKind::Service, again),
         [(Shape::Solid, 1, 2, Some(3), owned("一")), (Shape::Solid, 2, 3, Some(3), owned("二"))]
     );
 
     // 続きなら 1 本になり、言葉は初めのものが残る。
     let on = vec![State::solid("一"), still(State::solid("二"))];
-    assert_eq!(drawn(Kind::Service, on), [(Shape::Solid, 1, 3, Some(3), owned("一"))]);
+    assert_eq!(drawn(LaneKind::Service, on), [(Shape::Solid, 1, 3, Some(3), owned("一"))]);
 
     // 続きでも、形が変われば分かれる。
     let reshaped = vec![State::solid("一"), still(State::hollow("二"))];
     assert_eq!(
-        drawn(Kind::Service, reshaped),
+        drawn(LaneKind::Service, reshaped),
         [(Shape::Solid, 1, 2, Some(3), owned("一")), (Shape::Hollow, 2, 3, Some(3), owned("二"))]
     );
 
     // 色が変わっても分かれる。
     let handed = vec![State::solid("一").by("A"), still(State::solid("二").by("B"))];
     assert_eq!(
-        drawn(Kind::Service, handed),
+        drawn(LaneKind::Service, handed),
         [(Shape::Solid, 1, 2, Some(1), owned("一")), (Shape::Solid, 2, 3, Some(2), owned("二"))]
     );
 
     // 一度途切れた棒には、つながらない。
     let after_a_gap = vec![State::solid("一"), State::idle(""), still(State::solid("二"))];
     assert_eq!(
-        drawn(Kind::Service, after_a_gap),
+        drawn(LaneKind::Service, after_a_gap),
         [(Shape::Solid, 1, 2, Some(3), owned("一")), (Shape::Solid, 3, 4, Some(3), owned("二"))]
     );
 }
 
 #[test]
 fn the_tone_is_that_of_the_lane_named_or_else_its_own() {
-    let of = |state| Layout::of(&changing(Kind::Node, vec![state])).spans[0].tone;
+    let of = |state| Layout::of(&changing(LaneKind::Node, vec![state])).spans[0].tone;
     assert_eq!(of(State::solid("")), Some(3));
     assert_eq!(of(State::solid("").by("B")), Some(2));
     assert_eq!(of(State::solid("").by("棚")), None);
@@ -152,7 +154,7 @@ fn stops_merge_whatever_the_bar_does_and_change_only_with_their_reason() {
         State::idle(""),
         dead(State::idle("")),
     ];
-    let mut stops = drawn(Kind::Actor, states);
+    let mut stops = drawn(LaneKind::Actor, states);
     stops.retain(|(shape, ..)| matches!(shape, Shape::Paused | Shape::Dead));
     assert_eq!(
         stops,
@@ -169,7 +171,7 @@ fn a_box_keeps_its_value_until_the_next() {
     let timeline = takeover();
     assert_eq!(spans(&timeline, "row-42", Shape::Box), [(0, 5), (5, 8)]);
     let on = vec![State::idle("一"), still(State::idle("一"))];
-    assert_eq!(drawn(Kind::Store, on), [(Shape::Box, 1, 3, Some(3), owned("一"))]);
+    assert_eq!(drawn(LaneKind::Store, on), [(Shape::Box, 1, 3, Some(3), owned("一"))]);
 }
 
 #[test]
@@ -177,12 +179,12 @@ fn a_note_within_a_bar_is_a_point_before_the_marks_of_its_step() {
     let timeline = hand_over();
     assert_eq!(points(&timeline, "ロック"), [(2, owned("~16")), (7, owned("失効"))]);
     assert_eq!(spans(&timeline, "ロック", Shape::Solid), [(1, 3), (4, 7)]);
-    let both = Builder::new("題", vec![Lane::new("係", Kind::Service)])
+    let both = Builder::new("題", vec![Lane::new("係", LaneKind::Service)])
         .step(0, "")
         .mark("係", "先の手")
         .step(1, "")
         .mark("係", "印")
-        .state("係", State::solid("").going_on("途中"))
+        .state("係", State::solid("").continued("途中"))
         .done();
     let expected = [(1, owned("先の手")), (2, owned("途中")), (2, owned("印"))];
     assert_eq!(points(&both, "係"), expected);
@@ -197,19 +199,19 @@ fn a_band_that_is_never_laid_is_not_shown() {
     assert_eq!(names(&takeover()), ["二重取得", "A", "B", "ロック", "row-42"]);
     assert_eq!(names(&hand_over()), ["A", "B", "ロック"]);
     assert_eq!(names(&alarms()), ["重なり", "人手不足", "A", "B"]);
-    let never = changing(Kind::Band, vec![State::idle("言葉だけ")]);
+    let never = changing(LaneKind::Band, vec![State::idle("言葉だけ")]);
     assert_eq!(names(&never), ["A", "B", "棚"]);
 }
 
 #[test]
 fn a_point_keeps_all_that_its_mark_says() {
     let timeline =
-        Builder::new("題", vec![Lane::new("帯", Kind::Band), Lane::new("A", Kind::Actor)])
+        Builder::new("題", vec![Lane::new("帯", LaneKind::Band), Lane::new("A", LaneKind::Actor)])
             .step(4, "")
             .judged("A", "見る", Verdict::No)
             .done();
     // 敷かれない帯は除かれるので、A がレーン 0 になる。
-    let point = Point { lane: 0, step: 1, label: owned("見る"), verdict: Some(Verdict::No) };
+    let point = PlacedMark { lane: 0, step: 1, label: owned("見る"), verdict: Some(Verdict::No) };
     assert_eq!(Layout::of(&timeline).points, [point]);
 }
 
@@ -217,7 +219,7 @@ fn a_point_keeps_all_that_its_mark_says() {
 fn a_flight_goes_from_where_it_was_sent_to_where_it_arrived() {
     let layout = Layout::of(&late_packet());
     // レーン 1 は A、2 は B、4 は row-42 である。A の書き込みは、B のものより遅れて届く。
-    let flight = |from, sent, step| Flight {
+    let flight = |from, sent, step| PlacedArrow {
         from,
         to: 4,
         sent,
@@ -279,7 +281,7 @@ fn every_span_has_a_width() {
 
 #[test]
 fn a_state_of_the_start_begins_in_the_first_column() {
-    let mut timeline = changing(Kind::Service, vec![State::solid("一")]);
+    let mut timeline = changing(LaneKind::Service, vec![State::solid("一")]);
     timeline.steps[0].change("甲", State::solid("零"));
     let found: Vec<_> =
         Layout::of(&timeline).spans.iter().map(|span| (span.from, span.to)).collect();
@@ -289,11 +291,11 @@ fn a_state_of_the_start_begins_in_the_first_column() {
 /// 書き込みを繰り返す、`count` 手の時系列。
 fn long(count: usize) -> Timeline {
     let lanes = vec![
-        Lane::new("帯", Kind::Band),
-        Lane::new("A", Kind::Actor).tone(1),
-        Lane::new("B", Kind::Actor).tone(2),
-        Lane::new("係", Kind::Service),
-        Lane::new("棚", Kind::Store),
+        Lane::new("帯", LaneKind::Band),
+        Lane::new("A", LaneKind::Actor).tone(1),
+        Lane::new("B", LaneKind::Actor).tone(2),
+        Lane::new("係", LaneKind::Service),
+        Lane::new("棚", LaneKind::Store),
     ];
     let mut builder = Builder::new("長い記録", lanes);
     for number in 1..=count {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
 
-use chart::{Flight, Kind, Layout, Timeline};
+use chart::{LaneKind, Layout, PlacedArrow, Timeline};
 use roxmltree::{Document, Node, NodeId};
 
 use crate::element::{Area, Words, classes, is, number, path, words};
@@ -144,12 +144,12 @@ impl<'d> Parsed<'d> {
     }
 
     /// 渡ったものと、届いた手に描いたその線。数が合うことは、`svg.rs` のテストが確かめる。
-    pub(crate) fn arrows(&self) -> impl Iterator<Item = (&Flight, Node<'_, 'd>)> {
+    pub(crate) fn arrows(&self) -> impl Iterator<Item = (&PlacedArrow, Node<'_, 'd>)> {
         self.layout.flights.iter().zip(self.of_class("tl-arrow"))
     }
 
     /// `flight` が送ったレーンを出る点。遅れて届くものは、`line` につながる途中の線をさかのぼる。
-    pub(crate) fn departure(&self, flight: &Flight, line: &Node<'_, '_>) -> (i64, i64) {
+    pub(crate) fn departure(&self, flight: &PlacedArrow, line: &Node<'_, '_>) -> (i64, i64) {
         let start = path(line)[0];
         if flight.sent == flight.step {
             return start;
@@ -161,8 +161,8 @@ impl<'d> Parsed<'d> {
     /// 帯がかかるレーンの番号。手を打つものの、最初のレーンから最後のレーンまでである。
     pub(crate) fn banded_lanes(&self) -> std::ops::RangeInclusive<usize> {
         let lanes = &self.layout.lanes;
-        let first = lanes.iter().position(|lane| lane.kind == Kind::Actor);
-        let last = lanes.iter().rposition(|lane| lane.kind == Kind::Actor);
+        let first = lanes.iter().position(|lane| lane.kind == LaneKind::Actor);
+        let last = lanes.iter().rposition(|lane| lane.kind == LaneKind::Actor);
         first.unwrap()..=last.unwrap()
     }
 

@@ -1,10 +1,10 @@
 //! 1 手ずつ書くツールの規則。文のある手だけが残り、様子は変わったときだけ残ること。
 
-use chart::{Kind, Lane, Pen, State};
+use chart::{Lane, LaneKind, Pen, State};
 
 /// 手 0 を書き終えたところ。
 fn begun() -> Pen {
-    let mut pen = Pen::new("題", vec![Lane::new("A", Kind::Actor)]);
+    let mut pen = Pen::new("題", vec![Lane::new("A", LaneKind::Actor)]);
     pen.end(0);
     pen
 }
@@ -35,7 +35,7 @@ fn only_a_bar_after_a_bar_with_the_same_words_continues_it() {
     let continues = |was: State, is: State| {
         let mut pen = begun();
         for (time, state) in [(1, was), (2, is)] {
-            pen.look("A", state);
+            pen.set_state("A", state);
             pen.say("変わった。");
             pen.end(time);
         }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use chart::{Flight, Kind, Layout, Point, Shape, Span, Verdict};
+use chart::{LaneKind, Layout, PlacedArrow, PlacedMark, Shape, Span, Verdict};
 use roxmltree::Node;
 
 use crate::element::{Area, classes, extent, is, path, pieces, step_of, words};
@@ -193,7 +193,7 @@ fn class_of(span: &Span, layout: &Layout) -> &'static str {
     match span.shape {
         Shape::Band => "tl-band",
         Shape::Hollow => "tl-believes",
-        Shape::Solid if layout.lanes[span.lane].kind == Kind::Node => "tl-node",
+        Shape::Solid if layout.lanes[span.lane].kind == LaneKind::Node => "tl-node",
         Shape::Solid => "tl-holds",
         Shape::Box => "tl-stored",
         Shape::Paused => "tl-paused",
@@ -233,7 +233,7 @@ fn every_point_of_the_layout_is_drawn_once_in_its_step() {
             let lane = &parsed.layout.lanes[point.lane];
             let tone = lane.tone.map(|tone| format!(" tl-{tone}")).unwrap_or_default();
             let class = match lane.kind {
-                Kind::Actor => format!("tl-act{tone}"),
+                LaneKind::Actor => format!("tl-act{tone}"),
                 _ => "tl-note".to_owned(),
             };
             (point.step, class)
@@ -252,13 +252,13 @@ fn every_flight_is_drawn_on_its_way_from_the_sending_step_and_with_its_end_where
     each(|parsed| {
         // 矢印ごとに、描かれるはずの部品の、手とクラスを挙げる。
         let mut wanted = Vec::new();
-        for Flight { sent, step, to, verdict, .. } in &parsed.layout.flights {
+        for PlacedArrow { sent, step, to, verdict, .. } in &parsed.layout.flights {
             // 線の終わりに描くものは、宛先の種類と判定で決まる。
             let ends: &[&str] = match (parsed.layout.lanes[*to].kind, verdict) {
                 (_, Verdict::Lost) => &["tl-round"],
                 (_, Verdict::Pending) => &["tl-envelope"],
-                (Kind::Node, Verdict::Yes) => &["tl-head", "tl-round"],
-                (Kind::Node, Verdict::No) => &["tl-head", "tl-round", "tl-slash"],
+                (LaneKind::Node, Verdict::Yes) => &["tl-head", "tl-round"],
+                (LaneKind::Node, Verdict::No) => &["tl-head", "tl-round", "tl-slash"],
                 (_, Verdict::Yes) => &["tl-head"],
                 (_, Verdict::No) => &["tl-head", "tl-barrier"],
             };
@@ -338,7 +338,7 @@ fn every_point_is_told_in_its_step_with_its_sign() {
     each(|parsed| {
         let Parsed { name, layout, .. } = parsed;
         // 判定のない印では、その部分が空になり、求める言葉が減る。
-        for Point { step, label, verdict, .. } in &layout.points {
+        for PlacedMark { step, label, verdict, .. } in &layout.points {
             let sign = verdict.map(Verdict::sign).unwrap_or_default();
             assert!(is_written(parsed, *step, &format!("{label} {sign}")), "{name}: {label}");
         }
@@ -350,8 +350,8 @@ fn every_label_of_a_flight_is_told_in_the_step_where_it_arrives() {
     each(|parsed| {
         let Parsed { name, layout, .. } = parsed;
         // 拒否された矢印には、宛先がノードでなく、言葉が式でなければ、記号がつく。
-        for Flight { step, to, label, verdict, .. } in &layout.flights {
-            let is_signed = *verdict == Verdict::No && layout.lanes[*to].kind != Kind::Node;
+        for PlacedArrow { step, to, label, verdict, .. } in &layout.flights {
+            let is_signed = *verdict == Verdict::No && layout.lanes[*to].kind != LaneKind::Node;
             let is_worded = !label.starts_with(|it: char| it.is_ascii_digit());
             let wanted =
                 if is_signed && is_worded { format!("⊘ {label}") } else { label.clone() };
@@ -394,7 +394,7 @@ fn no_verdict_is_written_as_good_or_bad() {
 #[test]
 fn every_lane_but_a_band_is_named_and_so_are_the_rulers() {
     each(|parsed| {
-        let shown = parsed.layout.lanes.iter().filter(|lane| lane.kind != Kind::Band);
+        let shown = parsed.layout.lanes.iter().filter(|lane| lane.kind != LaneKind::Band);
         let lanes = shown.map(|lane| match parsed.form {
             Form::Horizontal => lane.name.as_str(),
             Form::Vertical => lane.brief(),

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use chart::{Arrow, Kind, Lane, State, Step, Stop, TimeUnit, Timeline, Verdict};
+use chart::{Arrow, Lane, LaneKind, State, Stop, TimeUnit, Timeline, TimelineStep, Verdict};
 use unicode_width::UnicodeWidthChar;
 
 use crate::examples::{Builder, hand_over, nothing, takeover};
@@ -29,11 +29,11 @@ fn no_aligned_character_is_one_cell_in_one_terminal_and_two_in_another() {
 
 #[test]
 fn what_disturbs_is_written_out_and_what_is_long_is_cut() {
-    assert_eq!(chart::harmless("時計 過 ✓ é 👩\u{200d}💻"), "時計 過 ✓ é 👩\u{200d}💻");
-    assert_eq!(chart::harmless("a\u{1b}[31m\n\u{202e}b"), "a\\u{1b}[31m\\u{a}\\u{202e}b");
+    assert_eq!(chart::escape_for_display("時計 過 ✓ é 👩\u{200d}💻"), "時計 過 ✓ é 👩\u{200d}💻");
+    assert_eq!(chart::escape_for_display("a\u{1b}[31m\n\u{202e}b"), "a\\u{1b}[31m\\u{a}\\u{202e}b");
     // 切らずに引けるのは、60 文字までである。
-    assert_eq!(chart::harmless(&"あ".repeat(60)), "あ".repeat(60));
-    assert_eq!(chart::harmless(&"あ".repeat(61)), format!("{}…", "あ".repeat(60)));
+    assert_eq!(chart::escape_for_display(&"あ".repeat(60)), "あ".repeat(60));
+    assert_eq!(chart::escape_for_display(&"あ".repeat(61)), format!("{}…", "あ".repeat(60)));
 }
 
 #[test]
@@ -47,8 +47,8 @@ fn no_line_ends_in_a_space() {
 
 #[test]
 fn a_run_in_which_no_time_passes_shows_none() {
-    let mut still = Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("A", Kind::Actor)]);
-    still.steps.push(Step::at(0, "読んだ。"));
+    let mut still = Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("A", LaneKind::Actor)]);
+    still.steps.push(TimelineStep::at(0, "読んだ。"));
     let text = still.without_idle_time().text();
     assert_eq!(text, "手  A  出来事\n0\n1      読んだ。\n");
     // 時間の進む実行は、変わらない。
@@ -73,9 +73,9 @@ fn a_step_is_a_row_with_its_event_at_the_right() {
 /// `tell` で書いた手 1 の、表の行。手の番号と時刻は除く。
 fn row(tell: impl FnOnce(Builder) -> Builder) -> String {
     let lanes = vec![
-        Lane::new("A", Kind::Actor),
-        Lane::new("係", Kind::Service),
-        Lane::new("棚", Kind::Store).short("た"),
+        Lane::new("A", LaneKind::Actor),
+        Lane::new("係", LaneKind::Service),
+        Lane::new("棚", LaneKind::Store).short("た"),
     ];
     let timeline = tell(Builder::new("題", lanes).step(1, "")).done();
     // 見出しと手 0 の行を飛ばす。
@@ -96,7 +96,7 @@ fn an_arrow_without_a_label_says_how_it_ended() {
 
 #[test]
 fn a_late_arrival_tells_who_sent_what_and_when() {
-    let lanes = vec![Lane::new("A", Kind::Actor), Lane::new("棚", Kind::Store)];
+    let lanes = vec![Lane::new("A", LaneKind::Actor), Lane::new("棚", LaneKind::Store)];
     let mut timeline =
         Builder::new("題", lanes).step(1, "").mark("A", "送信 97").step(2, "").done();
     let [from, to, label] = ["A", "棚", "拒否"].map(str::to_owned);
@@ -148,14 +148,16 @@ fn a_timeline_without_steps_shows_only_the_start() {
 
 #[test]
 fn an_endless_run_is_cut_and_says_so() {
-    let mut timeline = Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("棚", Kind::Store)]);
-    timeline.steps.extend((1..=100).map(|time| Step::at(time, "")));
+    let mut timeline =
+        Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("棚", LaneKind::Store)]);
+    timeline.steps.extend((1..=100).map(|time| TimelineStep::at(time, "")));
     assert!(timeline.text().ends_with("\n40  40\n(40 手目よりあとの、害のない 60 手を省いた)\n"));
 }
 
 #[test]
 fn one_long_cell_does_not_widen_every_row() {
-    let mut timeline = Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("棚", Kind::Store)]);
+    let mut timeline =
+        Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("棚", LaneKind::Store)]);
     // ほかの行をそろえるのは、200 桁の中身までである。
     for (length, widens) in [(200, true), (201, false)] {
         timeline.steps[0].change("棚", State::idle(&"x".repeat(length)));

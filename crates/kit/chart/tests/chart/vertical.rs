@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use chart::{Kind, Lane, Shape, State, TimeUnit, Timeline, Verdict};
+use chart::{Lane, LaneKind, Shape, State, TimeUnit, Timeline, Verdict};
 use roxmltree::Node;
 
 use crate::element::{extent, is, path, step_of, words};
@@ -60,7 +60,7 @@ fn a_story_with_up_to_five_lanes_fits_a_narrow_column() {
 
 /// 帯を除いた、レーンの数。
 fn lane_count(parsed: &Parsed<'_>) -> usize {
-    parsed.layout.lanes.iter().filter(|lane| lane.kind != Kind::Band).count()
+    parsed.layout.lanes.iter().filter(|lane| lane.kind != LaneKind::Band).count()
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn a_story_with_more_lanes_is_still_readable_in_a_narrow_column() {
 fn lane_xs(parsed: &Parsed<'_>) -> Vec<Option<i64>> {
     let mut lines = parsed.of_class("tl-lane").into_iter();
     let x = |lane: &Lane| match lane.kind {
-        Kind::Band | Kind::Store => None,
+        LaneKind::Band | LaneKind::Store => None,
         _ => Some(path(&lines.next().unwrap())[0].0),
     };
     let xs = parsed.layout.lanes.iter().map(x).collect();
@@ -266,7 +266,7 @@ fn the_words_of_a_row_with_an_arrow_are_above_it_and_those_of_a_node_below() {
                 // 言葉は棒の右に書くので、すぐ左にある棒が、その言葉のレーンである。
                 let lane = xs.iter().rposition(|x| x.is_some_and(|x| x < area.left)).unwrap();
                 let is_clear = match parsed.layout.lanes[lane].kind {
-                    Kind::Node => area.top > y,
+                    LaneKind::Node => area.top > y,
                     _ if words(&node).is("tl-fault-word") => area.top > y,
                     _ => area.bottom < y,
                 };
@@ -324,7 +324,7 @@ fn box_lines(timeline: &Timeline, step: usize) -> Vec<String> {
 
 #[test]
 fn a_number_stays_on_the_line_of_the_word_before_it() {
-    let timeline = Builder::new("長い数", vec![Lane::new("行", Kind::Store)])
+    let timeline = Builder::new("長い数", vec![Lane::new("行", LaneKind::Store)])
         .step(1, "書いた。")
         .state("行", State::idle("最後に受理した トークンは 123456789012345"))
         .done();
@@ -334,7 +334,7 @@ fn a_number_stays_on_the_line_of_the_word_before_it() {
 #[test]
 fn spare_width_goes_to_the_lane_where_it_saves_the_most_lines() {
     // 広げられるのは片方だけで、左なら 1 行、右なら 2 行減る。
-    let lanes = ["左", "右"].map(|name| Lane::new(name, Kind::Store)).into();
+    let lanes = ["左", "右"].map(|name| Lane::new(name, LaneKind::Store)).into();
     let timeline = Builder::new("幅の取り合い", lanes)
         .step(1, "左に書いた。")
         .state("左", State::idle("注文の在庫 残りわずか"))

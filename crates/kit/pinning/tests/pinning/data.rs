@@ -1,6 +1,6 @@
 //! 固定したデータの読み書き。
 
-use chart::{Kind, Lane, TimeUnit, Timeline};
+use chart::{Lane, LaneKind, TimeUnit, Timeline};
 use pinning::{Figure, Provenance, check_sources, lines, pin, read};
 
 #[test]
@@ -33,7 +33,7 @@ fn a_changed_source_is_named_with_the_renewing_command() {
 fn a_changed_value_is_named_even_if_the_text_does_not_show_it() {
     let figure = |left: &str| {
         let mut timeline =
-            Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("A", Kind::Actor)]);
+            Timeline::new("題", TimeUnit::Seconds, vec![Lane::new("A", LaneKind::Actor)]);
         timeline.steps[0].fact("残り", left);
         Figure::timeline("lease", Provenance::Model, timeline)
     };

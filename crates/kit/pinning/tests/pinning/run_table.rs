@@ -1,12 +1,12 @@
 //! セルから実行の図へのリンクと、図の害の印の検査。
 
-use chart::{Effect, Kind, Lane, Step, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, TimeUnit, Timeline, TimelineStep};
 use pinning::{Figure, Judged, Progress, Provenance, RunCell, RunTable};
 
 /// 2 手の実行。`harm` の手で害が起きる。
 fn run(title: &str, harm: Option<usize>) -> Timeline {
-    let mut run = Timeline::new(title, TimeUnit::Logical, vec![Lane::new("A", Kind::Actor)]);
-    run.steps.extend([Step::at(0, "読んだ。"), Step::at(0, "書いた。")]);
+    let mut run = Timeline::new(title, TimeUnit::Logical, vec![Lane::new("A", LaneKind::Actor)]);
+    run.steps.extend([TimelineStep::at(0, "読んだ。"), TimelineStep::at(0, "書いた。")]);
     if let Some(at) = harm {
         run.steps[at].effects.push(Effect::harm("A", "消失"));
     }

@@ -1,10 +1,11 @@
 //! 大きい探索の記録を、どんなときに信じ、どんなときにやり直すか。
 
-use chart::{Kind, Lane, Pen, Timeline};
-use model_check::{Broken, End, Milestone, Model, Monitor, Narrate, NotEnabled};
+use chart::{Lane, LaneKind, Pen, Timeline};
+use model_check::{Milestone, Model, Monitor, Narrate, NotEnabled, StopReason, Violations};
 use pinning::SearchError::{Ambiguous, Changed, CutShort, Duplicate, TooLarge, Undrawable};
 use pinning::{
-    Figure, Rerun, SMALL_SEARCH, Search, SearchError, SearchRecords, Searches, Unbroken as _,
+    Figure, NoCounterexample as _, RerunPolicy, SMALL_SEARCH, Search, SearchError, SearchRecords,
+    Searches,
 };
 
 /// 0 から始め、桁を 1 つずつ足して `limit` 未満の数を作る。状態は `limit` 個ある。
@@ -59,7 +60,7 @@ impl Narrate for Digits {
 
     fn draw(&self, title: &str, digits: &[usize]) -> Result<Timeline, NotEnabled> {
         // 手の数だけ、`lane` に印を置く。時刻は調べないので、すべて 0 にする。
-        let mut pen = Pen::new(title, vec![Lane::new("A", Kind::Actor)]);
+        let mut pen = Pen::new(title, vec![Lane::new("A", LaneKind::Actor)]);
         pen.end(0);
         for _ in self.replay(digits)? {
             pen.mark(self.lane, "足す", "桁を足した。");
@@ -77,7 +78,7 @@ impl Monitor<usize> for Never {
 
     fn start(&self) {}
 
-    fn observe(&self, (): &mut (), number: &usize, broken: &mut Broken) {
+    fn observe(&self, (): &mut (), number: &usize, broken: &mut Violations) {
         if let Some(property) = self.0.iter().position(|never| never == number) {
             broken.add(property);
         }
@@ -99,7 +100,7 @@ fn large_search(model: Digits, never: &[usize]) -> Search<Digits, Never> {
 fn refresh(
     search: Search<Digits, Never>,
     known: &SearchRecords,
-    rerun: Rerun,
+    rerun: RerunPolicy,
 ) -> Result<SearchRecords, SearchError> {
     let mut all = Searches::default();
     all.add(search);
@@ -108,7 +109,7 @@ fn refresh(
 
 /// 記録のないところから探索する。
 fn record_afresh(search: Search<Digits, Never>) -> Result<SearchRecords, SearchError> {
-    refresh(search, &SearchRecords::default(), Rerun::Stale)
+    refresh(search, &SearchRecords::default(), RerunPolicy::Stale)
 }
 
 /// どの探索にもつける名前。
@@ -128,17 +129,20 @@ fn a_large_search_that_holds_needs_a_smaller_model_that_is_small() {
 #[test]
 fn a_large_record_is_stale_when_its_smaller_search_or_its_options_change() {
     let known = record_afresh(large_search(LARGE, &[])).unwrap();
-    assert_eq!(refresh(large_search(LARGE, &[]), &known, Rerun::SmallOnly).as_ref(), Ok(&known));
+    assert_eq!(
+        refresh(large_search(LARGE, &[]), &known, RerunPolicy::SmallOnly).as_ref(),
+        Ok(&known)
+    );
 
     // 規則か性質を変える。19 は、狭めたモデルにも現れる数である。
     let changes =
         [large_search(Digits { skipped: Some(19), ..LARGE }, &[]), large_search(LARGE, &[19])];
     for changed in changes {
-        assert_eq!(refresh(changed, &known, Rerun::SmallOnly), Err(Changed(name())));
+        assert_eq!(refresh(changed, &known, RerunPolicy::SmallOnly), Err(Changed(name())));
     }
 
     // やり直しを許せば、新しい結果を記録する。
-    let refreshed = refresh(large_search(LARGE, &[19]), &known, Rerun::Stale).unwrap();
+    let refreshed = refresh(large_search(LARGE, &[19]), &known, RerunPolicy::Stale).unwrap();
     assert_eq!(refreshed.get("数").unwrap().counterexamples[&0].len(), 3);
 }
 
@@ -147,11 +151,11 @@ fn a_large_search_that_became_small_is_recorded_anew() {
     let known = record_afresh(large_search(LARGE, &[])).unwrap();
     // 小さくなった探索は、前の記録がないときと同じ結果になる。
     assert_eq!(
-        refresh(search(SMALL, &[]), &known, Rerun::Stale),
+        refresh(search(SMALL, &[]), &known, RerunPolicy::Stale),
         record_afresh(search(SMALL, &[]))
     );
     // 大きいまま、狭めたモデルを外しただけなら、記録し直せない。
-    assert_eq!(refresh(search(LARGE, &[]), &known, Rerun::Stale), Err(TooLarge(name())));
+    assert_eq!(refresh(search(LARGE, &[]), &known, RerunPolicy::Stale), Err(TooLarge(name())));
 }
 
 #[test]
@@ -159,10 +163,10 @@ fn a_change_beyond_the_smaller_model_is_found_only_by_rerunning_all() {
     let known = record_afresh(large_search(LARGE, &[])).unwrap();
     // 最大の数は狭めたモデルに現れないので、それを除いても、記録は古いと分からない。
     let changed = || large_search(Digits { skipped: Some(LARGE.limit - 1), ..LARGE }, &[]);
-    assert_eq!(refresh(changed(), &known, Rerun::Stale).as_ref(), Ok(&known));
+    assert_eq!(refresh(changed(), &known, RerunPolicy::Stale).as_ref(), Ok(&known));
 
     // すべてやり直すと、除いた 1 つの分だけ状態が減る。
-    let all = refresh(changed(), &known, Rerun::All).unwrap();
+    let all = refresh(changed(), &known, RerunPolicy::All).unwrap();
     assert_eq!(all.get("数").unwrap().states, LARGE.limit - 1);
 }
 
@@ -171,7 +175,8 @@ fn a_large_counterexample_must_still_be_enabled_and_break_at_its_last_step() {
     // 最大の数は狭めたモデルに現れないので、変化は、記録した反例を再生しなければ分からない。
     let last = LARGE.limit - 1;
     let known = record_afresh(large_search(LARGE, &[last])).unwrap();
-    let again = |model, never| refresh(large_search(model, &[never]), &known, Rerun::SmallOnly);
+    let again =
+        |model, never| refresh(large_search(model, &[never]), &known, RerunPolicy::SmallOnly);
 
     // 何も変えなければ、記録を信じる。
     assert_eq!(again(LARGE, last).as_ref(), Ok(&known));
@@ -185,7 +190,8 @@ fn a_large_counterexample_must_still_be_enabled_and_break_at_its_last_step() {
 
 #[test]
 fn an_unrecorded_large_search_is_not_run_by_the_ordinary_test() {
-    let found = refresh(large_search(LARGE, &[]), &SearchRecords::default(), Rerun::SmallOnly);
+    let found =
+        refresh(large_search(LARGE, &[]), &SearchRecords::default(), RerunPolicy::SmallOnly);
     assert!(matches!(found, Err(CutShort(_))), "{found:?}");
 }
 
@@ -244,7 +250,7 @@ fn a_search_stops_at_the_bound() {
          LONG_SEARCH=1 cargo test -p pinning searches::a_search_stops_at_the_bound"
     );
     let graph = model_check::graph(&endless, 100);
-    assert_eq!((graph.end, graph.states.len()), (End::States, 100));
+    assert_eq!((graph.end, graph.states.len()), (StopReason::States, 100));
 }
 
 #[test]
@@ -269,5 +275,5 @@ fn two_searches_cannot_share_a_name() {
     let mut twice = Searches::default();
     twice.add(search(SMALL, &[]));
     twice.add(search(SMALL, &[]));
-    assert_eq!(twice.refresh(&SearchRecords::default(), Rerun::All), Err(Duplicate(name())));
+    assert_eq!(twice.refresh(&SearchRecords::default(), RerunPolicy::All), Err(Duplicate(name())));
 }

@@ -68,12 +68,12 @@ impl Disk {
 }
 
 /// 記録を、空白で区切った 1 行にする。
-pub(crate) fn spell(record: &[u64]) -> String {
+pub(crate) fn encode(record: &[u64]) -> String {
     let numbers: Vec<String> = record.iter().map(u64::to_string).collect();
     numbers.join(" ")
 }
 
-/// [`spell`] の逆。
+/// [`encode`] の逆。
 pub(crate) fn parse_record(line: &str) -> Result<Record, Malformed> {
     line.split_whitespace().map(parse).collect()
 }

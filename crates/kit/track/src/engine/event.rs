@@ -226,7 +226,7 @@ pub struct Event {
     /// どの注文のための出来事か
     pub order: Option<Order>,
     /// 何が起きたか
-    pub what: What,
+    pub what: EventKind,
     /// 直後にストアから読んだ在庫。[`Setup::is_scripted`] の実行の、書き込みと再起動にだけある
     pub stock: Option<u64>,
 }
@@ -235,7 +235,7 @@ impl Event {
     /// 呼び出しの出来事なら、その呼び出しと結果。
     pub fn exchange(&self) -> Option<Exchange> {
         match self.what {
-            What::Exchanged(exchange) => Some(exchange),
+            EventKind::Exchanged(exchange) => Some(exchange),
             _ => None,
         }
     }
@@ -248,7 +248,7 @@ impl Event {
 
 /// 出来事の種類。
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum EventKind {
     /// ワーカーが起動した
     Started,
     /// 呼び出しと、その結果

@@ -12,21 +12,21 @@ const SALT: u64 = 0x243F_6A88_85A3_08D3;
 const MULTIPLIER: u128 = 0x9E37_79B9_7F4A_7C15;
 
 /// フィンガープリントをキーにする表と、フィンガープリントの集合。
-pub(crate) type Map<V> = HashMap<u64, V, BuildHasherDefault<Mixer>>;
-pub(crate) type Set = HashSet<u64, BuildHasherDefault<Mixer>>;
+pub(crate) type Map<V> = HashMap<u64, V, BuildHasherDefault<FingerprintHasher>>;
+pub(crate) type Set = HashSet<u64, BuildHasherDefault<FingerprintHasher>>;
 
 /// `value` のフィンガープリント。
 pub(crate) fn of(value: &impl Hash) -> u64 {
-    let mut mixer = Mixer::default();
+    let mut mixer = FingerprintHasher::default();
     value.hash(&mut mixer);
     mixer.finish()
 }
 
 /// 8 バイトずつ、掛け算の上位と下位の桁を重ねてかき混ぜる。
 #[derive(Default)]
-pub(crate) struct Mixer(u64);
+pub(crate) struct FingerprintHasher(u64);
 
-impl Hasher for Mixer {
+impl Hasher for FingerprintHasher {
     fn write(&mut self, bytes: &[u8]) {
         for chunk in bytes.chunks(8) {
             let word = chunk.iter().fold(0, |word, byte| word << 8 | u64::from(*byte));

@@ -117,18 +117,18 @@ pub enum Signal {
 
 impl Subject for Program {
     fn instance(&self, _: &Input) -> Result<Box<dyn Instance>, String> {
-        Ok(Box::new(Linked::Unstarted(*self)))
+        Ok(Box::new(InProcess::Unstarted(*self)))
     }
 }
 
 /// 同じプロセスの中で動く、読者のコード。
-enum Linked {
+enum InProcess {
     Unstarted(Program),
     Server(Handler, Disk),
     Worker(Task, Rc<Mailbox>),
 }
 
-impl Instance for Linked {
+impl Instance for InProcess {
     fn feed(&mut self, input: &Input) -> Output {
         // 読者のコードのパニックで判定ごと止まらないよう、失敗の出力に変える。
         let result = panic::catch_unwind(AssertUnwindSafe(|| self.run(input)));
@@ -138,30 +138,30 @@ impl Instance for Linked {
     }
 }
 
-impl Linked {
+impl InProcess {
     /// `input` を処理する。最初の入力で、サーバーかワーカーのどちらかになる。
     fn run(&mut self, input: &Input) -> Output {
         match (&mut *self, input) {
-            (Linked::Unstarted(program), Input::Boot { role, ttl, records }) => {
+            (InProcess::Unstarted(program), Input::Boot { role, ttl, records }) => {
                 let disk = Disk::holding(records.clone());
                 let handler = program.start(*role, *ttl, disk.clone());
                 // 起動の途中のディスクの操作は、起動への応答に添える。
                 let operations = disk.take_operations();
-                *self = Linked::Server(handler, disk);
+                *self = InProcess::Server(handler, disk);
                 Output::Reply { reply: Reply::Ok, operations }
             }
-            (Linked::Server(handler, disk), Input::Request { now, request }) => {
+            (InProcess::Server(handler, disk), Input::Request { now, request }) => {
                 let reply = handler(*now, *request);
                 Output::Reply { reply, operations: disk.take_operations() }
             }
-            (Linked::Unstarted(program), Input::Start { name, order }) => {
+            (InProcess::Unstarted(program), Input::Start { name, order }) => {
                 let mailbox = Rc::new(Mailbox::default());
                 let mut task = (program.worker)(Io(mailbox.clone()), *name, *order);
                 let output = resume(&mut task, &mailbox);
-                *self = Linked::Worker(task, mailbox);
+                *self = InProcess::Worker(task, mailbox);
                 output
             }
-            (Linked::Worker(task, mailbox), Input::Answer(answer)) => {
+            (InProcess::Worker(task, mailbox), Input::Answer(answer)) => {
                 // 答えを置いてから動かすと、止まっていた `.await` がそれを受け取る。
                 mailbox.answer.set(Some(*answer));
                 resume(task, mailbox)

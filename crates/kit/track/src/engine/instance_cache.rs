@@ -20,18 +20,18 @@ const MOST_RUNNING: usize = 8;
 
 /// ある入力の列を受け終えた、サーバーかワーカー。コピーしても、中身は共有される。
 #[derive(Clone)]
-pub(super) struct Part(Rc<Node>);
+pub(super) struct InstanceState(Rc<Node>);
 
 /// 入力の木の節。`parent` までの入力に続けて `input` を渡すと、`output` が返った。
 struct Node {
-    parent: Option<Part>,
+    parent: Option<InstanceState>,
     input: Input,
     output: Output,
     /// 初めからここまでの入力の、フィンガープリント
     key: u64,
 }
 
-impl Part {
+impl InstanceState {
     /// 最後の入力に対する出力。
     pub(super) fn output(&self) -> &Output {
         &self.0.output
@@ -89,7 +89,7 @@ impl Part {
     fn history(&self) -> Vec<&Node> {
         let mut nodes = Vec::new();
         let mut next = Some(self);
-        while let Some(Part(node)) = next {
+        while let Some(InstanceState(node)) = next {
             nodes.push(&**node);
             next = node.parent.as_ref();
         }
@@ -99,15 +99,15 @@ impl Part {
 }
 
 // 同じ入力の列を受けたものは同じ状態なので、比較にもハッシュにも `key` だけを使う。
-impl PartialEq for Part {
-    fn eq(&self, other: &Part) -> bool {
+impl PartialEq for InstanceState {
+    fn eq(&self, other: &InstanceState) -> bool {
         self.0.key == other.0.key
     }
 }
 
-impl Eq for Part {}
+impl Eq for InstanceState {}
 
-impl Hash for Part {
+impl Hash for InstanceState {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.0.key.hash(hasher);
     }
@@ -117,7 +117,7 @@ impl Drop for Node {
     /// 親を再帰で捨てると、終わらないワーカーの長い列でスタックがあふれる。
     fn drop(&mut self) {
         let mut next = self.parent.take();
-        while let Some(Part(parent)) = next {
+        while let Some(InstanceState(parent)) = next {
             // ほかからも指されている親に着いたら、そこで止まる。
             next = Rc::into_inner(parent).and_then(|mut node| node.parent.take());
         }
@@ -125,34 +125,34 @@ impl Drop for Node {
 }
 
 /// 読者のコードを実行して、サーバーとワーカーの次の状態を求める。
-pub struct Parts<'a> {
+pub struct InstanceCache<'a> {
     subject: &'a dyn Subject,
     /// 実行済みの入力の列。覚えない設定では `None`
-    known: Option<fingerprint::Map<Part>>,
+    known: Option<fingerprint::Map<InstanceState>>,
     /// 動かしたままのものと、それが受けた入力の列の [`Node::key`]。最後に使ったものが末尾にある。
     /// 続きの入力なら、初めから実行し直さずに済む。
     running: Vec<(u64, Box<dyn Instance>)>,
 }
 
-impl<'a> Parts<'a> {
+impl<'a> InstanceCache<'a> {
     /// 1 本の実行のためのもの。どの入力も、省かずに読者のコードへ渡す。
-    pub fn new(subject: &'a dyn Subject) -> Parts<'a> {
-        Parts { subject, known: None, running: Vec::new() }
+    pub fn new(subject: &'a dyn Subject) -> InstanceCache<'a> {
+        InstanceCache { subject, known: None, running: Vec::new() }
     }
 
     /// 枝分かれする探索のためのもの。同じ入力の列は、二度実行しない。
-    pub fn remembering(subject: &'a dyn Subject) -> Parts<'a> {
-        Parts { known: Some(fingerprint::Map::default()), ..Parts::new(subject) }
+    pub fn remembering(subject: &'a dyn Subject) -> InstanceCache<'a> {
+        InstanceCache { known: Some(fingerprint::Map::default()), ..InstanceCache::new(subject) }
     }
 
     /// 分岐した実行のためのもの。`known` の出力は知っているが、動かしているものは共有しない。
-    pub(super) fn beside(&self, known: &[Part]) -> Parts<'a> {
+    pub(super) fn beside(&self, known: &[InstanceState]) -> InstanceCache<'a> {
         let known = known.iter().map(|part| (part.0.key, part.clone())).collect();
-        Parts { known: Some(known), ..Parts::new(self.subject) }
+        InstanceCache { known: Some(known), ..InstanceCache::new(self.subject) }
     }
 
     /// `parent` に `input` を渡したあとの状態。`parent` がなければ、新しく起動する。
-    pub(super) fn feed(&mut self, parent: Option<&Part>, input: Input) -> Part {
+    pub(super) fn feed(&mut self, parent: Option<&InstanceState>, input: Input) -> InstanceState {
         let key = fingerprint::of(&(parent, &input));
         if let Some(part) = self.known.as_ref().and_then(|known| known.get(&key)) {
             return part.clone();
@@ -160,7 +160,7 @@ impl<'a> Parts<'a> {
 
         // 初めての列である。起動や再現の失敗も、出力の 1 つとして覚える。
         let output = self.execute(parent, &input, key).unwrap_or_else(Output::Failed);
-        let part = Part(Rc::new(Node { parent: parent.cloned(), input, output, key }));
+        let part = InstanceState(Rc::new(Node { parent: parent.cloned(), input, output, key }));
         if let Some(known) = &mut self.known {
             if known.len() >= MOST_KNOWN {
                 known.clear();
@@ -171,18 +171,22 @@ impl<'a> Parts<'a> {
     }
 
     /// `part` に続けて `inputs` が届きそうだと知らせる([`Subject::prefetch`])。
-    pub(super) fn prefetch(&self, part: &Part, inputs: impl Iterator<Item = Input>) -> bool {
+    pub(super) fn prefetch(
+        &self,
+        part: &InstanceState,
+        inputs: impl Iterator<Item = Input>,
+    ) -> bool {
         let earlier = part.history().into_iter().map(|node| node.input.clone());
         self.subject.prefetch(&earlier.chain(inputs).collect::<Vec<_>>())
     }
 
     /// `part` を動かしているものを終わらせる。本物のプロセスなら `kill -9` になる。
-    pub(super) fn kill(&mut self, part: &Part) {
+    pub(super) fn kill(&mut self, part: &InstanceState) {
         drop(self.take(part));
     }
 
     /// `part` を動かしているもの。
-    pub(super) fn instance_of(&mut self, part: &Part) -> Option<&mut Box<dyn Instance>> {
+    pub(super) fn instance_of(&mut self, part: &InstanceState) -> Option<&mut Box<dyn Instance>> {
         let index = self.position(part)?;
         let (_, instance) = &mut self.running[index];
         Some(instance)
@@ -192,7 +196,7 @@ impl<'a> Parts<'a> {
     /// 続きを受けられるなら、`key` の列を受けたものとして動かしておく。
     fn execute(
         &mut self,
-        parent: Option<&Part>,
+        parent: Option<&InstanceState>,
         input: &Input,
         key: u64,
     ) -> Result<Output, Failure> {
@@ -213,7 +217,7 @@ impl<'a> Parts<'a> {
     }
 
     /// `part` の状態にあるものを返す。動かしたままのものがなければ、同じ入力を初めから渡して作る。
-    fn revive(&mut self, part: &Part) -> Result<Box<dyn Instance>, Failure> {
+    fn revive(&mut self, part: &InstanceState) -> Result<Box<dyn Instance>, Failure> {
         if let Some(instance) = self.take(part) {
             return Ok(instance);
         }
@@ -237,14 +241,14 @@ impl<'a> Parts<'a> {
     }
 
     /// `part` を動かしているものを、`running` から取り出す。
-    fn take(&mut self, part: &Part) -> Option<Box<dyn Instance>> {
+    fn take(&mut self, part: &InstanceState) -> Option<Box<dyn Instance>> {
         let index = self.position(part)?;
         let (_, instance) = self.running.remove(index);
         Some(instance)
     }
 
     /// `part` を動かしているものの、`running` の中での位置。
-    fn position(&self, part: &Part) -> Option<usize> {
+    fn position(&self, part: &InstanceState) -> Option<usize> {
         self.running.iter().position(|(key, _)| *key == part.0.key)
     }
 }

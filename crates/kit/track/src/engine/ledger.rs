@@ -1,7 +1,7 @@
 //! 注文をキャンセルしてよい実行の帳簿。
 //! ストアへの書き込みが何を意味するかは問わず、補充、出荷、最後の在庫だけを見る。
 
-use super::event::{Client, Event, Exchange, What};
+use super::event::{Client, Event, EventKind, Exchange};
 use crate::api::io::{Call, Order};
 use crate::api::protocol::{INITIAL_STOCK, Reply, Request};
 
@@ -33,7 +33,7 @@ impl Ledger {
     /// `event` を記帳する。`shipped` は、`event` の注文をここまでに出荷した個数である。
     /// 帳簿が壊れたら、どう壊れたかを述べる。
     pub(super) fn observe(&mut self, event: &Event, shipped: u64) -> Option<String> {
-        if let What::Audited(stock) = event.what {
+        if let EventKind::Audited(stock) = event.what {
             return self.audit(stock);
         }
         let Some(order) = event.order else { return stray_write(event) };
@@ -44,14 +44,15 @@ impl Ledger {
         let entry = self.record(event, order, shipped);
         // 帳簿を壊しうるのは、出荷だけである。
         let is_shipping =
-            matches!(event.what, What::Exchanged(Exchange { call: Call::Ship { .. }, .. }));
+            matches!(event.what, EventKind::Exchanged(Exchange { call: Call::Ship { .. }, .. }));
         if is_shipping { self.check(entry) } else { None }
     }
 
     /// 管理者の `event` が受理された書き込みなら、`quantity` 個の補充として記帳する。
     /// 管理者はいちばん新しい持ち主なので、ストアが拒否したら、そう述べる。
     fn restock(&mut self, event: &Event, quantity: u64) -> Option<String> {
-        let What::Exchanged(Exchange { call: Call::Ask(request), reply, .. }) = event.what else {
+        let EventKind::Exchanged(Exchange { call: Call::Ask(request), reply, .. }) = event.what
+        else {
             return None;
         };
         match (request, reply?) {
@@ -83,7 +84,7 @@ impl Ledger {
         let entry = &mut self.entries[index];
         entry.shipped = shipped;
         // 出荷せずに終えることが、キャンセルである。
-        if event.what == What::Finished && shipped == 0 {
+        if event.what == EventKind::Finished && shipped == 0 {
             entry.arrived_at_refusal.get_or_insert(arrived);
         }
         *entry

@@ -3,7 +3,7 @@
 //! ```text
 //! 手を選ぶもの ──Move──▶ World ──Event──▶ Monitor ──Finding──▶ 判定の文、図の印
 //!                          │
-//!                        Parts ──Input──▶ 読者のコード
+//!                        InstanceCache ──Input──▶ 読者のコード
 //! ```
 //!
 //! 次の順に読むとよい。
@@ -38,16 +38,18 @@ mod world;
 
 pub use crate::api::disk::Operation;
 pub use cause::{Cause, Failure};
-pub use event::{Client, Clock, Delivery, Event, Exchange, Job, Loss, Move, Restart, Setup, What};
+pub use event::{
+    Client, Clock, Delivery, Event, EventKind, Exchange, Job, Loss, Move, Restart, Setup,
+};
 pub use fault::{Fault, Target};
 pub use finding::{Defence, Finding, Harm, Properties, Property, seconds};
 pub use instance::{Input, Instance, Output, Signal, Subject};
-pub use instance_cache::Parts;
+pub use instance_cache::InstanceCache;
 pub(crate) use instance_cache::{is_repeated, unrepeatable};
 pub use monitor::{Lease, Monitor};
-pub use run::{Mark, Run};
-pub use script::{Action, CallName, Impossible, Script};
+pub use run::{Checkpoint, Run};
+pub use script::{Action, CallName, ImpossibleMove, Script};
 pub use script_text::{Line, half_width};
-pub use search::{Outcome, Search};
-pub use trace::Story;
+pub use search::{Search, SearchResult};
+pub use trace::Trace;
 pub use world::World;

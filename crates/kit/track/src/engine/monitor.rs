@@ -4,7 +4,7 @@
 //!
 //! 時刻、トークン、取得の位置は、`Option` のまま比べる。`None` は、どの値よりも小さい。
 
-use super::event::{Client, Clock, Delivery, Event, Exchange, Loss, Restart, Setup, What};
+use super::event::{Client, Clock, Delivery, Event, EventKind, Exchange, Loss, Restart, Setup};
 use super::finding::{Defence, Finding, Harm, Property, seconds};
 use super::ledger::Ledger;
 use crate::api::io::{Call, Order, Verb};
@@ -66,14 +66,14 @@ struct ClientState {
     released: Option<Token>,
     /// 最後の検品かタイムアウトのあとで、`GRANTED` を聞いた回数
     idle_grants: u16,
-    reading: Reading,
+    reading: ClockReading,
     /// 最後の検品。責められない検品は控えない
     inspection: Option<Inspection>,
 }
 
 /// 最後に時計を読んでから、どうなったか。まだ読んでいなければ、起動してから数える。
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-enum Reading {
+enum ClockReading {
     /// まだ検品しておらず、止められてもいない
     #[default]
     Fresh,
@@ -240,30 +240,32 @@ impl Monitor {
         let mut found = Vec::new();
         let client = event.client;
         match event.what {
-            What::Started => self.start(event),
-            What::Exchanged(exchange) => self.exchange(event, exchange, &mut found),
-            What::Paused | What::Resumed => {
+            EventKind::Started => self.start(event),
+            EventKind::Exchanged(exchange) => self.exchange(event, exchange, &mut found),
+            EventKind::Paused | EventKind::Resumed => {
                 self.has_faults = true;
-                if self.state_of(client).reading == Reading::Fresh {
-                    self.state_of(client).reading = Reading::Outdated;
+                if self.state_of(client).reading == ClockReading::Fresh {
+                    self.state_of(client).reading = ClockReading::Outdated;
                 }
             }
-            What::Crashed => {
+            EventKind::Crashed => {
                 self.has_faults = true;
                 *self.state_of(client) = ClientState { is_gone: true, ..ClientState::default() };
             }
-            What::Finished => self.finish(event, &mut found),
-            What::Restarted(restart) => self.restart(restart),
-            What::ClockStepped(Clock::Lock, by) => self.step_lock_clock(by),
-            What::ClockStepped(Clock::Worker(_), _) => {}
-            What::Overdue => {
+            EventKind::Finished => self.finish(event, &mut found),
+            EventKind::Restarted(restart) => self.restart(restart),
+            EventKind::ClockStepped(Clock::Lock, by) => self.step_lock_clock(by),
+            EventKind::ClockStepped(Clock::Worker(_), _) => {}
+            EventKind::Overdue => {
                 found.push(Finding::Harm(Harm::Unfinished { client, limit: self.setup.limit }));
             }
-            What::Audited(stock) => {
+            EventKind::Audited(stock) => {
                 self.store.stock = stock;
                 self.audit(stock, &mut found);
             }
-            What::Failed(ref failure) => found.push(Finding::Harm(Harm::Failed(failure.clone()))),
+            EventKind::Failed(ref failure) => {
+                found.push(Finding::Harm(Harm::Failed(failure.clone())))
+            }
         }
         // 再起動で巻き戻ったか、応答と違うことをしたストアの在庫は、誰の書いたものでもない。
         if let Some(stock) = event.stock.filter(|stock| *stock != self.store.stock) {
@@ -395,7 +397,7 @@ impl Monitor {
         // 延長を拒否されたワーカーは、時計を読まなくても、リースが切れたと分かる。
         let is_lost = exchange.call.verb() == Verb::Renew && reply == Reply::Refused;
         if exchange.delivery.is_heard() && is_lost {
-            self.state_of(event.client).reading = Reading::Fresh;
+            self.state_of(event.client).reading = ClockReading::Fresh;
         }
         match exchange.call {
             Call::Ask(request) if request.role() == Role::Lock => {
@@ -404,7 +406,7 @@ impl Monitor {
             Call::Ask(request) => self.store_replied(event, request, reply, found),
             Call::Inspect => self.inspect(event, found),
             Call::Ship { quantity, key } => self.ship(event, quantity, key, found),
-            Call::Now => self.state_of(event.client).reading = Reading::Fresh,
+            Call::Now => self.state_of(event.client).reading = ClockReading::Fresh,
             Call::Sleep(_) | Call::Random => {}
         }
     }
@@ -584,16 +586,16 @@ impl Monitor {
 
         // 検品が、自分のリースのうちに終わるかを調べる。
         let ClientState { expiry, reading, .. } = *self.state_of(client);
-        self.state_of(client).reading = Reading::Spent;
+        self.state_of(client).reading = ClockReading::Spent;
         let is_overrun = expiry.is_none_or(|expiry| expiry < end);
         match expiry {
             None => found.push(procedure_violation("ロックを持たずに検品している。".to_owned())),
             // 時計を読んだあとで止められたワーカーは、期限を過ぎたことを知りようがない。
-            Some(_) if is_overrun && reading == Reading::Outdated => return,
+            Some(_) if is_overrun && reading == ClockReading::Outdated => return,
             Some(expiry) if is_overrun => {
                 let mut sentence =
                     format!("検品が終わる前に、リースが時刻 {} 秒に切れる。", seconds(expiry));
-                if reading == Reading::Spent {
+                if reading == ClockReading::Spent {
                     sentence += "前の箱のあと、時計を読んでいない。";
                 }
                 found.push(Finding::Flaw(Property::WithinLease, sentence));

@@ -5,8 +5,8 @@ use std::time::{Duration, Instant};
 
 use super::event::{Client, Delivery, Event, Job, Move, Setup};
 use super::instance::Subject;
-use super::instance_cache::Parts;
-use super::trace::Story;
+use super::instance_cache::InstanceCache;
+use super::trace::Trace;
 use super::world::World;
 use crate::api::io::{Order, Verb};
 use crate::api::protocol::{Ms, Request, Role};
@@ -22,13 +22,13 @@ use crate::api::protocol::{Ms, Request, Role};
 /// run.play(Move::Pause(Client::A));
 /// run.start(Client::B);
 /// run.finish();
-/// print!("{}", run.story("A が、書き込む直前で止まる。").transcript(None));
+/// print!("{}", run.trace("A が、書き込む直前で止まる。").transcript(None));
 /// # }
 /// ```
 pub struct Run<'a> {
-    pub(super) parts: Parts<'a>,
+    pub(super) instances: InstanceCache<'a>,
     pub(super) world: World,
-    /// 初めから届くと決まっていた注文。[`Story`] に残すために持つ
+    /// 初めから届くと決まっていた注文。[`Trace`] に残すために持つ
     jobs: Vec<Job>,
     /// ここまでに実行した手
     moves: Vec<Move>,
@@ -38,7 +38,7 @@ pub struct Run<'a> {
 }
 
 /// 実行の途中の 1 点。あとで、ここから分岐できる。
-pub struct Mark {
+pub struct Checkpoint {
     world: World,
     /// そこまでの手の数
     moves: usize,
@@ -50,10 +50,10 @@ impl<'a> Run<'a> {
     /// `subject` のサーバーを起動する。`jobs` は、決まった時刻に届く注文である。
     /// 時間は、待たずに飛ぶ。
     pub fn new(subject: &'a dyn Subject, setup: Setup, jobs: &[Job]) -> Run<'a> {
-        let mut parts = Parts::new(subject);
-        let world = World::new(&mut parts, setup, jobs);
+        let mut instances = InstanceCache::new(subject);
+        let world = World::new(&mut instances, setup, jobs);
         let jobs = jobs.to_vec();
-        Run { parts, world, jobs, moves: Vec::new(), events: Vec::new(), started: None }
+        Run { instances, world, jobs, moves: Vec::new(), events: Vec::new(), started: None }
     }
 
     /// 時間を飛ばさず、本物の時計で進める。
@@ -118,7 +118,7 @@ impl<'a> Run<'a> {
     /// 返す値は、[`Subject::prefetch`] と同じである。
     pub fn prefetch(&self, role: Role, requests: &[(Ms, Request)]) -> bool {
         let inputs = requests.iter().map(|&(at, request)| self.world.input(at, request));
-        self.parts.prefetch(&self.world.servers[role as usize], inputs)
+        self.instances.prefetch(&self.world.servers[role as usize], inputs)
     }
 
     /// `client` が `verb` の呼び出しをする直前まで進める。
@@ -163,8 +163,8 @@ impl<'a> Run<'a> {
     }
 
     /// ここまでの記録。
-    pub(super) fn story_so_far(&self, title: &str) -> Story {
-        Story {
+    pub(super) fn story_so_far(&self, title: &str) -> Trace {
+        Trace {
             title: title.to_owned(),
             setup: self.setup(),
             jobs: self.jobs.clone(),
@@ -174,21 +174,21 @@ impl<'a> Run<'a> {
     }
 
     /// 実行を終え、`title` という題の記録にする。
-    pub fn story(self, title: &str) -> Story {
+    pub fn trace(self, title: &str) -> Trace {
         let Run { world, jobs, moves, events, .. } = self;
-        Story { title: title.to_owned(), setup: world.setup, jobs, moves, events }
+        Trace { title: title.to_owned(), setup: world.setup, jobs, moves, events }
     }
 
     /// いまの時点。
-    pub fn mark(&self) -> Mark {
-        Mark { world: self.world.clone(), moves: self.moves.len(), events: self.events.len() }
+    pub fn mark(&self) -> Checkpoint {
+        Checkpoint { world: self.world.clone(), moves: self.moves.len(), events: self.events.len() }
     }
 
     /// `from` から分岐した実行。そちらでサーバーを落としても、この実行のサーバーは動き続ける。
     /// 手と出来事は、分岐したあとのものだけを持つ。
-    pub fn branch(&self, from: &Mark) -> Run<'a> {
+    pub fn branch(&self, from: &Checkpoint) -> Run<'a> {
         Run {
-            parts: self.parts.beside(&self.world.servers),
+            instances: self.instances.beside(&self.world.servers),
             world: from.world.clone(),
             jobs: Vec::new(),
             moves: Vec::new(),
@@ -198,8 +198,8 @@ impl<'a> Run<'a> {
     }
 
     /// この実行の `from` までに、そこから分岐した `branch` をつないだ記録。
-    pub fn story_along(&self, from: &Mark, branch: &Run, title: &str) -> Story {
-        Story {
+    pub fn story_along(&self, from: &Checkpoint, branch: &Run, title: &str) -> Trace {
+        Trace {
             title: title.to_owned(),
             setup: self.setup(),
             jobs: self.jobs.clone(),
@@ -217,7 +217,7 @@ impl<'a> Run<'a> {
     /// 本物の時計にかかわらず、`chosen` を控えて、世界を 1 手進める。
     fn apply(&mut self, chosen: Move) {
         self.moves.push(chosen);
-        self.world.play(&mut self.parts, chosen, &mut self.events);
+        self.world.play(&mut self.instances, chosen, &mut self.events);
     }
 
     /// 時間が過ぎる手では本当に待ち、検品以外の呼び出しの前には、時刻を本物の時計に合わせる。
@@ -239,15 +239,15 @@ impl<'a> Run<'a> {
     }
 }
 
-impl Story {
+impl Trace {
     /// 同じ手を、起動し直した `subject` でもう一度実行する。
-    pub fn replay(&self, subject: &dyn Subject) -> Story {
+    pub fn replay(&self, subject: &dyn Subject) -> Trace {
         subject.restart();
         self.repeat(subject)
     }
 
     /// 同じ手を、いまの `subject` で実行する。
-    pub(crate) fn repeat(&self, subject: &dyn Subject) -> Story {
+    pub(crate) fn repeat(&self, subject: &dyn Subject) -> Trace {
         let mut run = Run::new(subject, self.setup, &self.jobs);
         for chosen in &self.moves {
             // 途中で切った記録の続きは、比べる相手がない。
@@ -256,6 +256,6 @@ impl Story {
             }
             run.play(*chosen);
         }
-        run.story(&self.title)
+        run.trace(&self.title)
     }
 }

@@ -4,7 +4,7 @@
 //! 誰も動けなければ、次に何かが起きる時刻まで飛ぶ。
 
 use super::event::{Client, Delivery, Move};
-use super::world::{Condition, World};
+use super::world::{ProcessState, World};
 use crate::api::protocol::Ms;
 
 impl World {
@@ -14,7 +14,7 @@ impl World {
             return None;
         }
         // 止まっている間に追い越されたプロセスは、何よりも先に動き出す。
-        if let Some(client) = self.first_client(Condition::Overtaken) {
+        if let Some(client) = self.first_client(ProcessState::Overtaken) {
             return Some(Move::Resume(client));
         }
         self.next_ordinary_move()
@@ -84,7 +84,7 @@ impl World {
 
     /// 止まっているプロセスは、リースが切れてから動き出す。滞っているリクエストは、最後に届く。
     fn when_nobody_can_move(&self) -> Option<Move> {
-        if let Some(client) = self.first_client(Condition::Paused) {
+        if let Some(client) = self.first_client(ProcessState::Paused) {
             return Some(match self.monitor.expiry(client) {
                 Some(expiry) if self.now < expiry && expiry <= self.setup.limit => {
                     Move::WaitUntil(expiry)
@@ -100,7 +100,7 @@ impl World {
     }
 
     /// 様子が `condition` である、最初のクライアント。
-    fn first_client(&self, condition: Condition) -> Option<Client> {
+    fn first_client(&self, condition: ProcessState) -> Option<Client> {
         Client::ALL.into_iter().find(|client| self.conditions[*client as usize] == condition)
     }
 }

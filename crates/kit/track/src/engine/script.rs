@@ -4,11 +4,11 @@
 
 use std::fmt;
 
-use super::event::{Client, Clock, Delivery, Event, Loss, Move, Restart, Setup, What};
+use super::event::{Client, Clock, Delivery, Event, EventKind, Loss, Move, Restart, Setup};
 use super::instance::Subject;
 use super::run::Run;
-use super::trace::Story;
-use super::world::Condition;
+use super::trace::Trace;
+use super::world::ProcessState;
 use crate::api::io::{Call, Order, Verb};
 use crate::api::protocol::{INITIAL_STOCK, Ms, Request, Role};
 
@@ -77,21 +77,21 @@ impl fmt::Display for CallName {
 
 /// 手を起こせないわけ。読者に見せる文を持つ。
 #[derive(Clone, Debug, PartialEq)]
-pub enum Impossible {
+pub enum ImpossibleMove {
     /// どんなプログラムでも起こせない。筋書きの誤りである
     Always(String),
     /// このプログラムは、筋書きの見込んだとおりに動かなかった
     OnThisProgram(String),
 }
 
-impl fmt::Display for Impossible {
+impl fmt::Display for ImpossibleMove {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (Impossible::Always(sentence) | Impossible::OnThisProgram(sentence)) = self;
+        let (ImpossibleMove::Always(sentence) | ImpossibleMove::OnThisProgram(sentence)) = self;
         f.write_str(sentence)
     }
 }
 
-use Impossible::{Always, OnThisProgram};
+use ImpossibleMove::{Always, OnThisProgram};
 
 /// 筋書きを実行している途中の状態。
 pub struct Script<'a> {
@@ -109,7 +109,7 @@ impl<'a> Script<'a> {
     /// リース期間を `ttl` にして始める。検品(2 秒)とタイムアウト(3 秒)の長さは、`ttl` によらない。
     pub fn new(subject: &'a dyn Subject, ttl: Ms) -> Script<'a> {
         let mut run = Run::new(subject, Setup { is_scripted: true, ..Setup::STORY }, &[]);
-        run.world.set_ttl(&mut run.parts, ttl);
+        run.world.set_ttl(&mut run.instances, ttl);
         Script { run, ttl, quantities: Vec::new(), workload: 0, starting: Vec::new() }
     }
 
@@ -119,7 +119,7 @@ impl<'a> Script<'a> {
     }
 
     /// ここまでの記録。
-    pub fn story(&self, title: &str) -> Story {
+    pub fn trace(&self, title: &str) -> Trace {
         self.run.story_so_far(title)
     }
 
@@ -127,7 +127,7 @@ impl<'a> Script<'a> {
     ///
     /// # Errors
     /// いまは起こせない手であるとき。
-    pub fn play(&mut self, action: Action) -> Result<(), Impossible> {
+    pub fn play(&mut self, action: Action) -> Result<(), ImpossibleMove> {
         self.check(action)?;
         self.extend_limit();
         match action {
@@ -176,7 +176,7 @@ impl<'a> Script<'a> {
     }
 
     /// 進めてみなくても分かる、`action` を起こせないわけを探す。
-    fn check(&self, action: Action) -> Result<(), Impossible> {
+    fn check(&self, action: Action) -> Result<(), ImpossibleMove> {
         let world = self.run.world();
         match action {
             _ if world.is_over => Err(OnThisProgram("実行は、この手の前に終わっている。".into())),
@@ -208,7 +208,7 @@ impl<'a> Script<'a> {
     }
 
     /// `action` の相手のワーカーが、その手を受けられないわけを探す。
-    fn check_worker(&self, action: Action) -> Result<(), Impossible> {
+    fn check_worker(&self, action: Action) -> Result<(), ImpossibleMove> {
         let world = self.run.world();
         match action {
             Action::Order(client, _)
@@ -232,7 +232,7 @@ impl<'a> Script<'a> {
                 )))
             }
             Action::Pause(client) | Action::Crash(client) | Action::StepClock(client, _)
-                if world.conditions[client as usize] == Condition::Absent =>
+                if world.conditions[client as usize] == ProcessState::Absent =>
             {
                 Err(self.absent(
                     client,
@@ -251,7 +251,7 @@ impl<'a> Script<'a> {
     }
 
     /// `client` がいないわけ。前にはいたのなら、`sentence` で述べる。
-    fn absent(&self, client: Client, sentence: String) -> Impossible {
+    fn absent(&self, client: Client, sentence: String) -> ImpossibleMove {
         if self.run.events().iter().any(|event| event.client == client) {
             return OnThisProgram(sentence);
         }
@@ -259,7 +259,7 @@ impl<'a> Script<'a> {
     }
 
     /// 新しい ID の注文を、`client` に渡す。ID は、本の話の A の注文から続ける。
-    fn order(&mut self, client: Client, order: Order) -> Result<(), Impossible> {
+    fn order(&mut self, client: Client, order: Order) -> Result<(), ImpossibleMove> {
         let total = order.quantity.saturating_add(self.quantities.iter().sum());
         if total > INITIAL_STOCK {
             return Err(Always(format!(
@@ -274,8 +274,8 @@ impl<'a> Script<'a> {
     }
 
     /// `from` が最後に受け取った注文を、`to` にも渡す。
-    fn redeliver(&mut self, from: Client, to: Client) -> Result<(), Impossible> {
-        let is_start = |event: &&Event| event.client == from && event.what == What::Started;
+    fn redeliver(&mut self, from: Client, to: Client) -> Result<(), ImpossibleMove> {
+        let is_start = |event: &&Event| event.client == from && event.what == EventKind::Started;
         let order = self.run.events().iter().rfind(is_start).and_then(|event| event.order);
         self.start(to, order.ok_or(no_order(from))?);
         Ok(())
@@ -288,7 +288,7 @@ impl<'a> Script<'a> {
     }
 
     /// `client` が `call` を呼ぶ直前まで進める。
-    fn advance_to(&mut self, client: Client, call: CallName) -> Result<(), Impossible> {
+    fn advance_to(&mut self, client: Client, call: CallName) -> Result<(), ImpossibleMove> {
         while !self.is_before(client, call) {
             let world = self.run.world();
             let has_work = world.workers[client as usize].is_some()
@@ -369,7 +369,7 @@ impl<'a> Script<'a> {
     }
 }
 
-fn no_order(client: Client) -> Impossible {
+fn no_order(client: Client) -> ImpossibleMove {
     Always(format!("{client} には注文がない。先に order で渡す。"))
 }
 
@@ -377,6 +377,6 @@ fn is_sent_write(event: &Event) -> bool {
     event.order.is_none() && event.is_call(Verb::Write)
 }
 
-fn mixed_writes() -> Impossible {
+fn mixed_writes() -> ImpossibleMove {
     Always("send の書き込みと注文は、混ぜられない。在庫を注文と突き合わせられなくなる。".into())
 }

@@ -4,13 +4,13 @@
 //! 呼び出す側は、故障の数の上限を少ないほうから増やしていく。
 //! これは、Musuvathi と Qadeer の CHESS(2007)と同じ考え方である。
 
-use super::event::{Client, Event, Job, Move, Setup, What};
+use super::event::{Client, Event, EventKind, Job, Move, Setup};
 use super::fault::Fault;
 use super::finding::{Harm, Properties};
 use super::fingerprint;
 use super::instance::Subject;
-use super::instance_cache::Parts;
-use super::trace::Story;
+use super::instance_cache::InstanceCache;
+use super::trace::Trace;
 use super::world::World;
 
 /// 破れた実行をこの数だけ見つけたら、もっと分かりやすい例を探すのをやめる。
@@ -35,24 +35,24 @@ pub struct Search<'a> {
 
 /// 探索の結果。
 #[derive(Clone, Debug)]
-pub struct Outcome {
+pub struct SearchResult {
     /// 試した実行の数。調べ済みの状態に合流したものも、1 つと数える
     pub runs: usize,
     /// 範囲のすべてを試し終えたか
     pub is_complete: bool,
     /// 性質の破れた実行。題は空である
-    pub failure: Option<Story>,
+    pub failure: Option<Trace>,
 }
 
 impl Search<'_> {
     /// `subject` を探索する。`may_go_on` は実行を 1 つ終えるたびに呼び、`false` なら打ち切る。
-    pub fn run(&self, subject: &dyn Subject, may_go_on: &dyn Fn() -> bool) -> Outcome {
-        let mut parts = Parts::remembering(subject);
-        let world = World::new(&mut parts, self.setup, self.jobs);
+    pub fn run(&self, subject: &dyn Subject, may_go_on: &dyn Fn() -> bool) -> SearchResult {
+        let mut instances = InstanceCache::remembering(subject);
+        let world = World::new(&mut instances, self.setup, self.jobs);
         let mut explorer = Explorer {
             search: self,
             may_go_on,
-            parts,
+            instances,
             seen: fingerprint::Set::default(),
             moves: Vec::new(),
             events: Vec::new(),
@@ -61,21 +61,21 @@ impl Search<'_> {
             is_stopped: false,
         };
         explorer.visit(world, self.bound);
-        let failure = explorer.failures.into_iter().min_by_key(|story| self.obscurity(story));
-        Outcome { runs: explorer.runs, is_complete: !explorer.is_stopped, failure }
+        let failure = explorer.failures.into_iter().min_by_key(|trace| self.obscurity(trace));
+        SearchResult { runs: explorer.runs, is_complete: !explorer.is_stopped, failure }
     }
 
     /// 小さいほど、読者に分かりやすい。
     /// 在庫か A の出荷に出る害、ほかの害、仕様から外れただけの例の順で、その中では短い順である。
     ///
     /// 同点なら先に見つけたもの、つまり A に故障の入るものが残る。
-    fn obscurity(&self, story: &Story) -> (u8, usize) {
-        let kind = match story.harm(self.properties) {
+    fn obscurity(&self, trace: &Trace) -> (u8, usize) {
+        let kind = match trace.harm(self.properties) {
             Some((_, Harm::Stock { .. } | Harm::Shipment { client: Client::A, .. })) => 0,
             Some(_) => 1,
             None => 2,
         };
-        (kind, story.events.len())
+        (kind, trace.events.len())
     }
 }
 
@@ -83,7 +83,7 @@ impl Search<'_> {
 struct Explorer<'a> {
     search: &'a Search<'a>,
     may_go_on: &'a dyn Fn() -> bool,
-    parts: Parts<'a>,
+    instances: InstanceCache<'a>,
     /// 調べた世界と、そのときに残っていた故障の数
     seen: fingerprint::Set,
     /// 初めから、いま調べている世界までの手
@@ -91,7 +91,7 @@ struct Explorer<'a> {
     /// それらの手で起きたこと
     events: Vec<Event>,
     /// 性質の破れた実行。見つけた順に並ぶ
-    failures: Vec<Story>,
+    failures: Vec<Trace>,
     runs: usize,
     /// 探索を打ち切ったか
     is_stopped: bool,
@@ -155,7 +155,7 @@ impl Explorer<'_> {
     /// `world` を 1 手進め、その手と出来事を列に足す。
     fn play(&mut self, world: &mut World, chosen: Move) {
         self.moves.push(chosen);
-        world.play(&mut self.parts, chosen, &mut self.events);
+        world.play(&mut self.instances, chosen, &mut self.events);
     }
 
     /// 故障をあと `left` 個入れられる `world` を、調べ済みにする。初めてなら `true` を返す。
@@ -174,7 +174,7 @@ impl Explorer<'_> {
 
     /// いま終えた実行を、反例として控える。
     fn keep_failure(&mut self) {
-        self.failures.push(Story {
+        self.failures.push(Trace {
             title: String::new(),
             setup: self.search.setup,
             jobs: self.search.jobs.to_vec(),
@@ -182,7 +182,8 @@ impl Explorer<'_> {
             events: self.events.clone(),
         });
         // 応答しない実行と終わらない実行は時間がかかるので、ほかの例を探さない。
-        let has_ended = matches!(self.events.last(), Some(Event { what: What::Audited(_), .. }));
+        let has_ended =
+            matches!(self.events.last(), Some(Event { what: EventKind::Audited(_), .. }));
         self.is_stopped |= !has_ended || self.failures.len() >= ENOUGH_FAILURES;
     }
 }

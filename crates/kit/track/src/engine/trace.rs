@@ -6,7 +6,7 @@ use super::monitor::Monitor;
 
 /// 1 回の実行の記録。設定と注文と手があれば、同じ実行を繰り返せる。
 #[derive(Clone, Debug, PartialEq)]
-pub struct Story {
+pub struct Trace {
     /// 何を試したか
     pub title: String,
     /// 設定
@@ -19,7 +19,7 @@ pub struct Story {
     pub events: Vec<Event>,
 }
 
-impl Story {
+impl Trace {
     /// モニターが見つけたことと、それが起きた出来事の添字。起きた順に並ぶ。
     pub fn findings(&self) -> Vec<(usize, Finding)> {
         let mut monitor = Monitor::new(self.setup);

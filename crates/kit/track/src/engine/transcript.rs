@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use super::event::{Client, Delivery, Event, Exchange, Loss, Restart, What};
+use super::event::{Client, Delivery, Event, EventKind, Exchange, Loss, Restart};
 use super::finding::seconds;
-use super::trace::Story;
+use super::trace::Trace;
 use crate::api::io::{Call, Verb};
 use crate::api::protocol::{Reply, Role};
 
@@ -21,13 +21,13 @@ const CALL_WIDTH: usize = 18;
 
 /// 時系列の 1 行になる出来事。
 struct Row {
-    /// [`Story::events`] の中での位置
+    /// [`Trace::events`] の中での位置
     index: usize,
     /// このあとに続くので省いた、同じ拒否の数
     repeats: usize,
 }
 
-impl Story {
+impl Trace {
     /// 時系列を、1 つの出来事につき 1 行で書く。
     /// `note` は、矢印で指す出来事の添字と、添える文である。
     pub fn transcript(&self, note: Option<(usize, &str)>) -> String {
@@ -44,7 +44,7 @@ impl Story {
                 lines
             }
             // 終わらない実行は、同じことの繰り返しになっている。
-            None if self.events.last().is_some_and(|it| it.what == What::Overdue) => {
+            None if self.events.last().is_some_and(|it| it.what == EventKind::Overdue) => {
                 abridge(self.lines(&rows), 16, 4)
             }
             None => abridge(self.lines(&rows), 10, 20),
@@ -52,7 +52,7 @@ impl Story {
         format!("{}\n\n{}", self.title, lines.concat())
     }
 
-    /// 矢印より前の行。長ければ途中を省くが、[`Story::landmarks`] は省かない。
+    /// 矢印より前の行。長ければ途中を省くが、[`Trace::landmarks`] は省かない。
     fn cause_lines(&self, cause: &[Row], noted: usize) -> Vec<String> {
         let (head, tail) = CAUSE;
         let lines = self.lines(cause);
@@ -82,16 +82,18 @@ impl Story {
         let distant = &cause[..cause.len().saturating_sub(CAUSE.1)];
         let indices = || distant.iter().map(|row| row.index);
         let last_restart = |role| {
-            indices()
-                .rfind(|it| matches!(self.events[*it].what, What::Restarted(r) if r.role == role))
+            indices().rfind(
+                |it| matches!(self.events[*it].what, EventKind::Restarted(r) if r.role == role),
+            )
         };
         let mut landmarks: Vec<_> =
             [Role::Lock, Role::Store].into_iter().filter_map(last_restart).collect();
 
         let order = self.events.get(noted).and_then(|event| event.order);
         let is_same_order = |index: &usize| order.is_some() && self.events[*index].order == order;
-        let is_end =
-            |index: &usize| matches!(self.events[*index].what, What::Finished | What::Crashed);
+        let is_end = |index: &usize| {
+            matches!(self.events[*index].what, EventKind::Finished | EventKind::Crashed)
+        };
         if let Some(end) = (0..noted).filter(is_same_order).find(is_end) {
             let earlier = indices().filter(|index| *index <= end).filter(is_same_order);
             landmarks.extend(earlier.rev().take(EARLIER_ROWS));
@@ -138,14 +140,14 @@ impl Story {
         let event = &self.events[index];
         match event.what {
             // 時計を読むことは、本人が直後に止まったときと、延長が間に合わなかったときに見せる。
-            What::Exchanged(Exchange { call: Call::Now, .. }) => {
+            EventKind::Exchanged(Exchange { call: Call::Now, .. }) => {
                 let next = self.events.get(index + 1).filter(|it| it.client == event.client);
-                next.is_some_and(|it| it.what == What::Paused || is_late_renewal(it))
+                next.is_some_and(|it| it.what == EventKind::Paused || is_late_renewal(it))
             }
             // 初めて届いた注文は、題に書いてある。
-            What::Started => self.events[..index].iter().any(|it| it.order == event.order),
+            EventKind::Started => self.events[..index].iter().any(|it| it.order == event.order),
             // 注文の終わりは最後の呼び出しから、実行の打ち切りは結末の文から分かる。
-            What::Finished | What::Overdue | What::Failed(_) => false,
+            EventKind::Finished | EventKind::Overdue | EventKind::Failed(_) => false,
             _ => true,
         }
     }
@@ -244,21 +246,21 @@ impl fmt::Display for Event {
         let client = if self.client == Client::Admin { "" } else { self.client.label() };
         write!(f, "{:>4}.{:03} 秒  {client:2} ", self.at / 1_000, self.at % 1_000)?;
         match &self.what {
-            What::Started => {
+            EventKind::Started => {
                 // 初めて届いた注文は、時系列に出さない。
                 // 起動には必ず注文があるので、0 で代えることは起きない。
                 let id = self.order.map_or(0, |order| order.id);
                 write!(f, "(注文 {id} が、もう一度届く)")
             }
-            What::Exchanged(exchange) => write!(f, "{exchange}"),
-            What::Paused => write!(f, "(止まる)"),
-            What::Resumed => write!(f, "(動き出す)"),
-            What::Crashed => write!(f, "(落ちる)"),
-            What::Finished => write!(f, "(注文を終える)"),
-            What::Restarted(restart) => write!(f, "({restart})"),
-            What::ClockStepped(_, by) => write!(f, "(時計が {by:+} ミリ秒飛ぶ)"),
-            What::Audited(stock) => write!(f, "{:CALL_WIDTH$} → VALUE {stock}", "READ"),
-            What::Overdue | What::Failed(_) => write!(f, "(実行を打ち切る)"),
+            EventKind::Exchanged(exchange) => write!(f, "{exchange}"),
+            EventKind::Paused => write!(f, "(止まる)"),
+            EventKind::Resumed => write!(f, "(動き出す)"),
+            EventKind::Crashed => write!(f, "(落ちる)"),
+            EventKind::Finished => write!(f, "(注文を終える)"),
+            EventKind::Restarted(restart) => write!(f, "({restart})"),
+            EventKind::ClockStepped(_, by) => write!(f, "(時計が {by:+} ミリ秒飛ぶ)"),
+            EventKind::Audited(stock) => write!(f, "{:CALL_WIDTH$} → VALUE {stock}", "READ"),
+            EventKind::Overdue | EventKind::Failed(_) => write!(f, "(実行を打ち切る)"),
         }
     }
 }

@@ -1,10 +1,12 @@
 //! ある時点の世界のすべてと、それを 1 手進める規則。
 
 use super::cause::Failure;
-use super::event::{Client, Clock, Delivery, Event, Exchange, Job, Move, Restart, Setup, What};
+use super::event::{
+    Client, Clock, Delivery, Event, EventKind, Exchange, Job, Move, Restart, Setup,
+};
 use super::finding::{Properties, Property};
 use super::instance::{Input, Output, Signal};
-use super::instance_cache::{Part, Parts};
+use super::instance_cache::{InstanceCache, InstanceState};
 use super::monitor::Monitor;
 use crate::api::disk::Operation;
 use crate::api::io::{Call, Order};
@@ -19,7 +21,7 @@ pub struct World {
     pub(super) setup: Setup,
     pub(super) now: Ms,
     /// 添字は `role as usize`
-    pub(super) servers: [Part; 2],
+    pub(super) servers: [InstanceState; 2],
     /// いまのリース期間の設定。再起動で変えると、`setup.ttl` と違う値になる
     ttl: Ms,
     /// ロックサーバーの時計。進む速さは、`setup.lock_clock` が決める
@@ -27,7 +29,7 @@ pub struct World {
     /// 添字は `client as usize`
     pub(super) workers: [Option<Worker>; Client::ALL.len()],
     /// 添字は `client as usize`。ワーカーを通さずに送るプロセスの様子も持つ
-    pub(super) conditions: [Condition; Client::ALL.len()],
+    pub(super) conditions: [ProcessState; Client::ALL.len()],
     /// これから届く注文
     pub(super) queue: Vec<Job>,
     /// 途中で滞っている呼び出し
@@ -47,7 +49,7 @@ pub struct World {
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(super) struct Worker {
     /// 読者のコードの状態。最後の出力が、次の呼び出しである
-    part: Part,
+    part: InstanceState,
     pub(super) order: Order,
     clock: LocalClock,
     /// 検品や待ちが終わり、次の呼び出しができる時刻
@@ -72,7 +74,7 @@ struct Message {
 
 /// プロセスの様子。
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Condition {
+pub(super) enum ProcessState {
     /// まだ起動していないか、注文を終えたか、落ちた
     Absent,
     /// 動いている
@@ -106,9 +108,9 @@ impl LocalClock {
 
 impl World {
     /// 2 つのサーバーを起動した、時刻 0 の世界。`jobs` は、これから届く注文である。
-    pub fn new(parts: &mut Parts, setup: Setup, jobs: &[Job]) -> World {
+    pub fn new(instances: &mut InstanceCache, setup: Setup, jobs: &[Job]) -> World {
         let mut boot =
-            |role| parts.feed(None, Input::Boot { role, ttl: setup.ttl, records: vec![] });
+            |role| instances.feed(None, Input::Boot { role, ttl: setup.ttl, records: vec![] });
         World {
             setup,
             now: 0,
@@ -117,7 +119,7 @@ impl World {
             ttl: setup.ttl,
             lock_clock: LocalClock::starting(0),
             workers: Default::default(),
-            conditions: [Condition::Absent; Client::ALL.len()],
+            conditions: [ProcessState::Absent; Client::ALL.len()],
             queue: jobs.to_vec(),
             held: Vec::new(),
             turn: None,
@@ -129,11 +131,11 @@ impl World {
     }
 
     /// 始まる前に、ロックサーバーのリース期間だけを `ttl` に替える。
-    pub(super) fn set_ttl(&mut self, parts: &mut Parts, ttl: Ms) {
+    pub(super) fn set_ttl(&mut self, instances: &mut InstanceCache, ttl: Ms) {
         if ttl != self.ttl {
             self.ttl = ttl;
             let boot = Input::Boot { role: Role::Lock, ttl, records: vec![] };
-            self.servers[Role::Lock as usize] = parts.feed(None, boot);
+            self.servers[Role::Lock as usize] = instances.feed(None, boot);
         }
     }
 
@@ -159,7 +161,7 @@ impl World {
 
     /// 2 つのサーバーが、最後に起動してから `fsync` した回数。
     pub fn syncs(&self) -> usize {
-        self.servers.iter().map(Part::syncs).sum()
+        self.servers.iter().map(InstanceState::syncs).sum()
     }
 
     /// `role` のサーバーが、最後の入力に答えるまでに行ったディスクの操作。
@@ -191,7 +193,7 @@ impl World {
 
     /// `client` が止まっているか。
     pub fn is_paused(&self, client: Client) -> bool {
-        matches!(self.conditions[client as usize], Condition::Paused | Condition::Overtaken)
+        matches!(self.conditions[client as usize], ProcessState::Paused | ProcessState::Overtaken)
     }
 
     /// 途中で滞っている呼び出しと、それを送ったプロセス。古い順に並ぶ。
@@ -200,9 +202,9 @@ impl World {
     }
 
     /// `chosen` を実行し、起きたことを `events` に足す。
-    pub fn play(&mut self, parts: &mut Parts, chosen: Move, events: &mut Vec<Event>) {
+    pub fn play(&mut self, instances: &mut InstanceCache, chosen: Move, events: &mut Vec<Event>) {
         if !self.is_over {
-            Executor { world: self, parts, events }.play(chosen);
+            Executor { world: self, instances, events }.play(chosen);
         }
     }
 }
@@ -210,7 +212,7 @@ impl World {
 /// 1 手の実行。筋書きはどの手でも書けるので、いまの状態で起こせない手は、何もせずに戻る。
 struct Executor<'a, 'p> {
     world: &'a mut World,
-    parts: &'a mut Parts<'p>,
+    instances: &'a mut InstanceCache<'p>,
     events: &'a mut Vec<Event>,
 }
 
@@ -229,7 +231,7 @@ impl Executor<'_, '_> {
             Move::Restart(restart) => self.restart(restart),
             Move::WaitUntil(at) => self.wait_until(at),
             Move::StepClock(clock, by) => self.step_clock(clock, by),
-            Move::GiveUp(client) => self.end(client, What::Overdue),
+            Move::GiveUp(client) => self.end(client, EventKind::Overdue),
             Move::Audit => self.audit(),
         }
     }
@@ -240,13 +242,13 @@ impl Executor<'_, '_> {
     }
 
     /// `client` がいま処理している注文の出来事を記録する。
-    fn record_for(&mut self, client: Client, what: What) {
+    fn record_for(&mut self, client: Client, what: EventKind) {
         let order = self.worker(client).map(|worker| worker.order);
         self.record(client, order, what);
     }
 
     /// 出来事をモニターに見せて、破れた性質とともに控える。
-    fn record(&mut self, client: Client, order: Option<Order>, what: What) {
+    fn record(&mut self, client: Client, order: Option<Order>, what: EventKind) {
         let stock = self.watch_stock(&what);
         let event = Event { at: self.world.now, client, order, what, stock };
         for finding in self.world.monitor.observe(&event) {
@@ -259,10 +261,12 @@ impl Executor<'_, '_> {
     }
 
     /// 人の書いた筋書きで、`what` が在庫を変えうるなら、いまの在庫を読む。
-    fn watch_stock(&mut self, what: &What) -> Option<u64> {
+    fn watch_stock(&mut self, what: &EventKind) -> Option<u64> {
         let may_change = match what {
-            What::Exchanged(Exchange { call: Call::Ask(request), .. }) => request.value().is_some(),
-            What::Restarted(restart) => restart.role == Role::Store,
+            EventKind::Exchanged(Exchange { call: Call::Ask(request), .. }) => {
+                request.value().is_some()
+            }
+            EventKind::Restarted(restart) => restart.role == Role::Store,
             _ => false,
         };
         if !may_change || !self.world.setup.is_scripted {
@@ -273,7 +277,7 @@ impl Executor<'_, '_> {
     }
 
     /// `what` を最後の出来事にして、実行を終える。
-    fn end(&mut self, client: Client, what: What) {
+    fn end(&mut self, client: Client, what: EventKind) {
         if !self.world.is_over {
             self.record_for(client, what);
             self.world.is_over = true;
@@ -293,7 +297,7 @@ impl Executor<'_, '_> {
         }
 
         let now = self.world.now;
-        let part = self.parts.feed(None, Input::Start { name: client.name(), order });
+        let part = self.instances.feed(None, Input::Start { name: client.name(), order });
         self.world.workers[client as usize] = Some(Worker {
             part,
             order,
@@ -304,9 +308,9 @@ impl Executor<'_, '_> {
             cut_until: 0,
             burst: 0,
         });
-        self.world.conditions[client as usize] = Condition::Running;
+        self.world.conditions[client as usize] = ProcessState::Running;
         self.world.turn = Some(client);
-        self.record_for(client, What::Started);
+        self.record_for(client, EventKind::Started);
         self.advance_to_visible_call(client);
     }
 
@@ -374,7 +378,7 @@ impl Executor<'_, '_> {
         // 答えは先に渡す。ワーカーが時間の経過を知る手段は次の呼び出ししかないので、
         // あとで渡すのと変わらない。
         if !self.world.is_over {
-            worker.part = self.parts.feed(Some(&worker.part), Input::Answer(answer));
+            worker.part = self.instances.feed(Some(&worker.part), Input::Answer(answer));
         }
         worker.occupy(now, duration, setup);
         self.world.workers[client as usize] = Some(worker);
@@ -412,34 +416,34 @@ impl Executor<'_, '_> {
     /// ネットワークを通らない呼び出しと、その答え `reply` を、出来事にする。
     fn record_local_call(&mut self, client: Client, call: Call, reply: Reply) {
         let exchange = Exchange { call, reply: Some(reply), delivery: Delivery::Prompt };
-        self.record_for(client, What::Exchanged(exchange));
+        self.record_for(client, EventKind::Exchanged(exchange));
     }
 
     /// 次の呼び出しのないワーカーを片づける。検品や待ちの途中なら、それが終わってからにする。
     fn finish(&mut self, client: Client) {
         let Some(Worker { part, wake, .. }) = self.worker(client).cloned() else { return };
         if let Output::Failed(failure) = part.output() {
-            self.end(client, What::Failed(failure.clone()));
+            self.end(client, EventKind::Failed(failure.clone()));
             return;
         }
         if wake > self.world.now {
             return;
         }
-        self.record_for(client, What::Finished);
+        self.record_for(client, EventKind::Finished);
         self.remove(client);
         // 止まっている間に、ほかの注文が先に終わった。
         for condition in &mut self.world.conditions {
-            if *condition == Condition::Paused {
-                *condition = Condition::Overtaken;
+            if *condition == ProcessState::Paused {
+                *condition = ProcessState::Overtaken;
             }
         }
     }
 
     /// `client` のプロセスを終わらせて、次の注文を受けられるようにする。
     fn remove(&mut self, client: Client) {
-        self.world.conditions[client as usize] = Condition::Absent;
+        self.world.conditions[client as usize] = ProcessState::Absent;
         if let Some(worker) = self.world.workers[client as usize].take() {
-            self.parts.kill(&worker.part);
+            self.instances.kill(&worker.part);
         }
     }
 
@@ -449,7 +453,7 @@ impl Executor<'_, '_> {
             return;
         }
         // ワーカーのないプロセスも、あとの手で止めたり落としたりできるようにする。
-        self.world.conditions[client as usize] = Condition::Running;
+        self.world.conditions[client as usize] = ProcessState::Running;
         let order = self.worker(client).map(|worker| worker.order);
         self.deliver(Message { client, order, call: Call::Ask(request) }, delivery);
     }
@@ -484,9 +488,9 @@ impl Executor<'_, '_> {
 
         // 通信を先に記録する。サーバーの失敗や再起動は、そのあとの出来事にする。
         let exchange = Exchange { call, reply, delivery };
-        self.record(client, order, What::Exchanged(exchange));
+        self.record(client, order, EventKind::Exchanged(exchange));
         if let Err(failure) = result {
-            self.end(client, What::Failed(failure));
+            self.end(client, EventKind::Failed(failure));
         } else if let Delivery::Interrupted(restart) = delivery {
             self.restart(restart);
         }
@@ -498,7 +502,7 @@ impl Executor<'_, '_> {
         self.world.held.push(message);
         if let Call::Ask(request) = message.call
             && let Some(server) =
-                self.parts.instance_of(&self.world.servers[request.role() as usize])
+                self.instances.instance_of(&self.world.servers[request.role() as usize])
         {
             server.stall(request);
         }
@@ -511,7 +515,7 @@ impl Executor<'_, '_> {
         let server = &mut world.servers[request.role() as usize];
         // 起動に失敗したサーバーには渡さず、そのわけを返す。
         if let Output::Reply { .. } = server.output() {
-            *server = self.parts.feed(Some(server), input);
+            *server = self.instances.feed(Some(server), input);
         }
         match server.output() {
             Output::Reply { reply, .. } => Ok(*reply),
@@ -524,29 +528,29 @@ impl Executor<'_, '_> {
     fn pause(&mut self, client: Client) {
         if self.world.is_paused(client) {
             // 追い越されていても、止まったままにしておく。何も起きないので、出来事にはしない。
-            self.world.conditions[client as usize] = Condition::Paused;
-        } else if self.world.conditions[client as usize] == Condition::Running {
-            self.world.conditions[client as usize] = Condition::Paused;
+            self.world.conditions[client as usize] = ProcessState::Paused;
+        } else if self.world.conditions[client as usize] == ProcessState::Running {
+            self.world.conditions[client as usize] = ProcessState::Paused;
             self.world.turn = Some(client);
             self.signal(client, Signal::Stop);
-            self.record_for(client, What::Paused);
+            self.record_for(client, EventKind::Paused);
         }
     }
 
     /// 止まっている `client` のプロセスを動かす。
     fn resume(&mut self, client: Client) {
         if self.world.is_paused(client) {
-            self.world.conditions[client as usize] = Condition::Running;
+            self.world.conditions[client as usize] = ProcessState::Running;
             self.world.turn = Some(client);
             self.signal(client, Signal::Continue);
-            self.record_for(client, What::Resumed);
+            self.record_for(client, EventKind::Resumed);
         }
     }
 
     /// `client` のワーカーを動かしているものに、`signal` を送る。
     fn signal(&mut self, client: Client, signal: Signal) {
         if let Some(worker) = &self.world.workers[client as usize]
-            && let Some(instance) = self.parts.instance_of(&worker.part)
+            && let Some(instance) = self.instances.instance_of(&worker.part)
         {
             instance.signal(signal);
         }
@@ -555,11 +559,11 @@ impl Executor<'_, '_> {
     /// `client` のプロセスを落とす。
     /// `heir` があれば、リース期間の 1 割あとに、同じ注文をそこへ届ける。
     fn crash(&mut self, client: Client, heir: Option<Client>) {
-        if self.world.conditions[client as usize] == Condition::Absent {
+        if self.world.conditions[client as usize] == ProcessState::Absent {
             return;
         }
         // 出来事にも再配信にも注文が要るので、ワーカーを除くのは最後にする。
-        self.record_for(client, What::Crashed);
+        self.record_for(client, EventKind::Crashed);
         if let Some(heir) = heir
             && let Some(&mut Worker { order, .. }) = self.worker(client)
         {
@@ -589,10 +593,10 @@ impl Executor<'_, '_> {
         }
         let server = &mut world.servers[role as usize];
         let records = server.surviving_records(restart);
-        self.parts.kill(server);
-        *server = self.parts.feed(None, Input::Boot { role, ttl: world.ttl, records });
+        self.instances.kill(server);
+        *server = self.instances.feed(None, Input::Boot { role, ttl: world.ttl, records });
         // サーバーはクライアントではないので、管理者の出来事にする。
-        self.record_for(Client::Admin, What::Restarted(restart));
+        self.record_for(Client::Admin, EventKind::Restarted(restart));
     }
 
     /// 時刻を `at` まで進める。時刻は戻らない。
@@ -617,15 +621,15 @@ impl Executor<'_, '_> {
                 client
             }
         };
-        self.record_for(client, What::ClockStepped(clock, by));
+        self.record_for(client, EventKind::ClockStepped(clock, by));
     }
 
     /// 最後の在庫を読んで、実行を終える。注文との突き合わせは、モニターが行う。
     fn audit(&mut self) {
         let what = match self.serve(Request::Read) {
-            Ok(Reply::Value(stock)) => What::Audited(stock),
-            Ok(reply) => What::Failed(format!("ストアが、READ に {reply} を返した。").into()),
-            Err(failure) => What::Failed(failure),
+            Ok(Reply::Value(stock)) => EventKind::Audited(stock),
+            Ok(reply) => EventKind::Failed(format!("ストアが、READ に {reply} を返した。").into()),
+            Err(failure) => EventKind::Failed(failure),
         };
         self.end(Client::Admin, what);
     }

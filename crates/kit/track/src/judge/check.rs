@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::fmt;
 
 use crate::engine::Subject;
-use crate::judge::explore::exhaustive::Examiner;
+use crate::judge::explore::exhaustive::Oracle;
 use crate::judge::explore::long_run;
 use crate::judge::explore::server_walk;
 use crate::judge::spec::rule::Rule;
@@ -80,8 +80,8 @@ impl Step {
     pub(super) fn try_everything(&self, subject: &dyn Subject) -> Judged<Coverage> {
         let mut coverage = Coverage::default();
         if self.mends_accident {
-            let story = self.accident(subject, Pace::Virtual).story;
-            let mut verdict = self.judge(story);
+            let trace = self.accident(subject, Pace::Virtual).trace;
+            let mut verdict = self.judge(trace);
             // 通った実行も繰り返してみる。決定的でないプログラムでは、このあとの探索に意味がない。
             verdict.confirm(subject);
             verdict.into_result()?;
@@ -92,7 +92,7 @@ impl Step {
         subject.progress(10);
         coverage.outages = self.age_servers(subject)?;
         // 探索の範囲がないのは、ワーカーのないステップである。ここから先は、ワーカーを試す。
-        if self.trials.is_empty() {
+        if self.scopes.is_empty() {
             return Ok(coverage);
         }
 
@@ -144,18 +144,18 @@ impl Step {
     /// すべての範囲を探索し、試したことを `coverage` に書く。
     /// 故障の少ない実行から順に試すので、見つかる反例に余計な故障がない。
     pub(super) fn search(&self, subject: &dyn Subject, coverage: &mut Coverage) -> Judged {
-        coverage.bound = self.trials.iter().map(|trial| trial.bound).max().unwrap_or(0);
+        coverage.bound = self.scopes.iter().map(|scope| scope.bound).max().unwrap_or(0);
         for bound in 0..=coverage.bound {
-            for trial in self.trials.iter().filter(|trial| bound <= trial.bound) {
+            for scope in self.scopes.iter().filter(|scope| bound <= scope.bound) {
                 // `may_go_on` は `Fn` なので、`Cell` で数える。
                 let runs = Cell::new(0);
                 let may_go_on = || {
                     runs.set(runs.get() + 1);
                     runs.get() < MOST_RUNS
                 };
-                let outcome = trial.search(self.examiner(subject), bound, &may_go_on)?;
+                let outcome = scope.search(self.oracle(subject), bound, &may_go_on)?;
                 // 上限の大きい探索は、小さい探索の実行を含むので、最後の 1 回だけを数える。
-                if bound == trial.bound {
+                if bound == scope.bound {
                     coverage.runs += outcome.runs;
                     coverage.is_cut_short |= !outcome.is_complete;
                 }
@@ -169,7 +169,7 @@ impl Step {
     /// 違う故障が同じ名前を持つことがあるので、重複を除いて、現れた順に並べる。
     fn fault_labels(&self) -> Vec<&'static str> {
         let mut labels = Vec::new();
-        for fault in self.trials.iter().flat_map(|trial| trial.faults) {
+        for fault in self.scopes.iter().flat_map(|scope| scope.faults) {
             if !labels.contains(&fault.label()) {
                 labels.push(fault.label());
             }
@@ -178,8 +178,8 @@ impl Step {
     }
 
     /// `subject` を、このステップの規則と性質に照らすもの。
-    pub(super) fn examiner<'a>(&self, subject: &'a dyn Subject) -> Examiner<'a> {
-        Examiner { subject, rules: self.rules, properties: self.properties }
+    pub(super) fn oracle<'a>(&self, subject: &'a dyn Subject) -> Oracle<'a> {
+        Oracle { subject, rules: self.rules, properties: self.properties }
     }
 }
 
@@ -218,10 +218,10 @@ pub fn explore(
     may_go_on: &dyn Fn() -> bool,
 ) -> Result<Explored, Box<Verdict>> {
     // 完成したプログラムを試すので、最後のステップの仕様に照らす。
-    let examiner = STEPS[LAST - 1].examiner(subject);
+    let oracle = STEPS[LAST - 1].oracle(subject);
     let mut explored = Explored { runs: 0, is_complete: true };
-    for trial in EXPLORED.iter().filter(|trial| bound <= trial.bound) {
-        let outcome = confirmed(subject, trial.search(examiner, bound, may_go_on))?;
+    for scope in EXPLORED.iter().filter(|scope| bound <= scope.bound) {
+        let outcome = confirmed(subject, scope.search(oracle, bound, may_go_on))?;
         explored.runs += outcome.runs;
         explored.is_complete &= outcome.is_complete;
     }

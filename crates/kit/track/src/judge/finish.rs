@@ -9,8 +9,8 @@ use self::Attack::{CrashBefore, LateWrite, LoseReply, PowerCut, WriteAfterRead};
 use crate::api::io::{Order, Verb};
 use crate::api::protocol::Role;
 use crate::engine::{
-    Client, Defence, Delivery, Fault, Finding, Move, Properties, Property, Run, Story, Subject,
-    What,
+    Client, Defence, Delivery, EventKind, Fault, Finding, Move, Properties, Property, Run, Subject,
+    Trace,
 };
 use crate::judge::accidents::{pause_before, until_inspecting};
 use crate::judge::explore::nemesis::VERBS;
@@ -91,9 +91,9 @@ pub fn finish(subject: &dyn Subject, seed: u64, pace: Pace) -> Verdict {
         run.settle();
     }
     run.finish();
-    let story = run.story("3 人のワーカーが、故障の中で 30 件の注文を処理する。");
+    let trace = run.trace("3 人のワーカーが、故障の中で 30 件の注文を処理する。");
     // 本物の時計では、判定の側の遅れでも検品が重なりうるので、帳簿だけを問う。
-    Verdict::of_harm(story, Properties::of(&[Property::Books, Property::Progress]))
+    Verdict::of_harm(trace, Properties::of(&[Property::Books, Property::Progress]))
 }
 
 impl Attack {
@@ -155,8 +155,8 @@ fn inject_fault(run: &mut Run, client: Client, verb: Verb, fault: Fault) {
 
 /// [`finish`] の結果の要約。入れた故障の数と、対策が働いた回数と、試していないことと、結末を述べる。
 pub fn summary(verdict: &Verdict) -> String {
-    let story = &verdict.story;
-    let mut text = describe_faults(story);
+    let trace = &verdict.trace;
+    let mut text = describe_faults(trace);
     for (defence, sentence) in [
         (Defence::Fenced, "ストアが、新しい書き込みのあとの古い書き込みを拒否した"),
         (Defence::Registered, "ストアが、登録のあとの古い書き込みを拒否した"),
@@ -164,7 +164,7 @@ pub fn summary(verdict: &Verdict) -> String {
         (Defence::AppliedOnce, "ストアが、反映済みの注文を見分けた"),
         (Defence::ShippedOnce, "倉庫が、出荷済みの注文を見分けた"),
     ] {
-        text += &format!("{:>3} 回  {sentence}\n", count_defences(story, defence));
+        text += &format!("{:>3} 回  {sentence}\n", count_defences(trace, defence));
     }
     text += "\n見るのは帳簿だけで、検品の重なりは見ない。\n\
              ステップ 6 と 8 と、ステップ 7 の再起動後の待ちは、cargo judge が試す。\n";
@@ -173,18 +173,18 @@ pub fn summary(verdict: &Verdict) -> String {
 }
 
 /// 実行の題と、入れた故障の数を述べる段落。
-fn describe_faults(story: &Story) -> String {
+fn describe_faults(trace: &Trace) -> String {
     let mut stops = 0;
     let mut kills = 0;
     let mut restarts = 0;
     let mut network_faults = 0;
-    for event in &story.events {
+    for event in &trace.events {
         match event.what {
-            What::Paused => stops += 1,
-            What::Crashed => kills += 1,
-            What::Restarted(_) => restarts += 1,
+            EventKind::Paused => stops += 1,
+            EventKind::Crashed => kills += 1,
+            EventKind::Restarted(_) => restarts += 1,
             // 滞っていたリクエストは、送ったときに数えてあるので、届いたときには数えない。
-            What::Exchanged(exchange)
+            EventKind::Exchanged(exchange)
                 if !matches!(exchange.delivery, Delivery::Prompt | Delivery::Landed) =>
             {
                 network_faults += 1;
@@ -196,20 +196,22 @@ fn describe_faults(story: &Story) -> String {
     format!(
         "{}\nワーカーの SIGSTOP が {stops} 回、kill -9 が {kills} 回あった。\n\
          サーバーの再起動は {restarts} 回、通信の消失と遅れは {network_faults} 回だった。\n\n",
-        story.title
+        trace.title
     )
 }
 
 /// `defence` が働いた回数。取得は何度も拒否されるので、1 回の再起動につき 1 回と数える。
-fn count_defences(story: &Story, defence: Defence) -> usize {
+fn count_defences(trace: &Trace, defence: Defence) -> usize {
     let mut occasions = Vec::new();
-    for (index, finding) in story.findings() {
+    for (index, finding) in trace.findings() {
         if finding != Finding::Defence(defence) {
             continue;
         }
         // 同じ 1 回かどうかを、出来事の添字で見分ける。取得の拒否には、直前の再起動の添字を使う。
         let occasion = if defence == Defence::Recovering {
-            story.events[..index].iter().rposition(|event| matches!(event.what, What::Restarted(_)))
+            trace.events[..index]
+                .iter()
+                .rposition(|event| matches!(event.what, EventKind::Restarted(_)))
         } else {
             Some(index)
         };

@@ -1,9 +1,9 @@
 //! 1 つのステップを表すデータの形と、その事故を起こすときの時間の進め方。
 
 use crate::api::protocol::{Reply, Role};
-use crate::engine::{Fault, Harm, Properties, Run, Setup, Story, Subject, What};
+use crate::engine::{EventKind, Fault, Harm, Properties, Run, Setup, Subject, Trace};
 use crate::judge::accidents::Accident;
-use crate::judge::explore::exhaustive::Trial;
+use crate::judge::explore::exhaustive::SearchScope;
 use crate::judge::spec::rule::Rule;
 use crate::judge::verdict::Verdict;
 use crate::process::Backend;
@@ -32,7 +32,7 @@ pub struct Step {
     /// このステップで変わるので、単独でも試すサーバー
     pub(super) servers: &'static [Role],
     /// 故障の入れ方をすべて試す範囲。ワーカーのないステップでは空
-    pub(super) trials: &'static [Trial],
+    pub(super) scopes: &'static [SearchScope],
     /// ここまでのステップで耐えられるようになった故障。ランダムな実行に入れる
     pub(super) faults: &'static [Fault],
     /// ランダムな実行の 1 回に入れる、故障の数の上限
@@ -61,20 +61,20 @@ impl Pace {
 }
 
 impl Step {
-    /// 終わった実行 `story` を、このステップの規則と性質に照らす。
-    pub fn judge(&self, story: Story) -> Verdict {
-        Verdict::of(story, self.rules, self.properties)
+    /// 終わった実行 `trace` を、このステップの規則と性質に照らす。
+    pub fn judge(&self, trace: Trace) -> Verdict {
+        Verdict::of(trace, self.rules, self.properties)
     }
 
     /// このステップの事故を起こす。直す前のプログラムでは、害が出る。
     pub fn accident(&self, subject: &dyn Subject, pace: Pace) -> Verdict {
         let mut run = pace.begin(subject);
         (self.accident.script)(&mut run);
-        let mut verdict = Verdict::of_harm(run.story(self.accident.title), self.properties);
+        let mut verdict = Verdict::of_harm(run.trace(self.accident.title), self.properties);
         // ワーカーのない事故は、B の取得で終わる。害がなくても、取得できていなければ ✓ にしない。
         // ワーカーのある事故は、呼び出しではなく帳簿の突き合わせで終わるので、ここには当たらない。
-        if let Some(last) = verdict.story.events.last()
-            && let What::Exchanged(exchange) = last.what
+        if let Some(last) = verdict.trace.events.last()
+            && let EventKind::Exchanged(exchange) = last.what
             && !matches!(exchange.reply, Some(Reply::Granted { .. }))
         {
             verdict

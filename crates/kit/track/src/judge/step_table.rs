@@ -12,7 +12,7 @@ use crate::engine::Property::{Books, Conduct, Frees, OneInspector, Progress, Wit
 use crate::engine::Target::{Any, Lock, Write};
 use crate::engine::{Client, Properties};
 use crate::judge::accidents;
-use crate::judge::explore::exhaustive::{Trial, Workload};
+use crate::judge::explore::exhaustive::{SearchScope, Workload};
 use crate::judge::spec::rule::Rule::{Apply, Durability, Fencing, Lease, Ownership, Register};
 use crate::judge::step::Step;
 use crate::process::Backend;
@@ -53,7 +53,7 @@ const ONE: Step = Step {
     mends_accident: false,
     rules: &[],
     servers: &[Role::Lock],
-    trials: &[],
+    scopes: &[],
     faults: &[],
     depth: 0,
     runs_short: false,
@@ -97,10 +97,10 @@ const THREE: Step = Step {
     accident: accidents::LATE_WRITE,
     mends_accident: false,
     servers: &[Role::Store],
-    trials: &[
-        Trial { workload: PAIR, faults: &[], bound: 0 },
+    scopes: &[
+        SearchScope { workload: PAIR, faults: &[], bound: 0 },
         // 箱が複数あっても、検品は 1 回のリースのうちに終わる。
-        Trial { workload: PAIR.inspecting(3, 3_000), faults: &[], bound: 0 },
+        SearchScope { workload: PAIR.inspecting(3, 3_000), faults: &[], bound: 0 },
     ],
     ..TWO
 };
@@ -122,9 +122,9 @@ const FOUR: Step = Step {
     ],
     mends_accident: true,
     rules: &[Lease, Fencing],
-    trials: &[
-        Trial { workload: PAIR, faults: &[LongPause, Drop(Write)], bound: 1 },
-        Trial { workload: EQUAL, faults: &[LongPause, Drop(Write)], bound: 1 },
+    scopes: &[
+        SearchScope { workload: PAIR, faults: &[LongPause, Drop(Write)], bound: 1 },
+        SearchScope { workload: EQUAL, faults: &[LongPause, Drop(Write)], bound: 1 },
     ],
     faults: &[LongPause, Drop(Write)],
     // 2 人とも止めると、次のステップの事故になる。
@@ -148,9 +148,9 @@ const FIVE: Step = Step {
     ],
     accident: accidents::WRITE_AFTER_READ,
     rules: &[Lease, Fencing, Register],
-    trials: &[
-        Trial { workload: PAIR, faults: &[Pause, Drop(Write)], bound: 2 },
-        Trial { workload: EQUAL, faults: &[Pause, Drop(Write)], bound: 1 },
+    scopes: &[
+        SearchScope { workload: PAIR, faults: &[Pause, Drop(Write)], bound: 2 },
+        SearchScope { workload: EQUAL, faults: &[Pause, Drop(Write)], bound: 1 },
     ],
     faults: &[Pause, Drop(Write)],
     depth: 6,
@@ -175,11 +175,11 @@ const SIX: Step = Step {
     accident: accidents::LATE_RELEASE,
     rules: &[Lease, Fencing, Register, Ownership],
     servers: &[Role::Lock],
-    trials: &[
+    scopes: &[
         // 応答を失ったワーカーが、自分のリースの失効を待たずに進むかを試す。
-        Trial { workload: PAIR.solo().in_one_lease(), faults: &[LoseReply(Lock)], bound: 1 },
-        Trial { workload: TWINS, faults: &[Pause, LoseReply(Lock), Hold(Lock)], bound: 1 },
-        Trial {
+        SearchScope { workload: PAIR.solo().in_one_lease(), faults: &[LoseReply(Lock)], bound: 1 },
+        SearchScope { workload: TWINS, faults: &[Pause, LoseReply(Lock), Hold(Lock)], bound: 1 },
+        SearchScope {
             workload: PAIR.solo(),
             faults: &[LoseReply(Lock), Hold(Lock), Drop(Write)],
             bound: 2,
@@ -208,7 +208,7 @@ const SEVEN: Step = Step {
     accident: accidents::LOCK_RESTART,
     rules: &[Lease, Fencing, Register, Ownership, Durability],
     servers: &[Role::Lock, Role::Store],
-    trials: &[Trial { workload: PAIR, faults: &[PowerCut, LongPause], bound: 2 }],
+    scopes: &[SearchScope { workload: PAIR, faults: &[PowerCut, LongPause], bound: 2 }],
     faults: &[Pause, Drop(Write), LoseReply(Lock), Hold(Lock), PowerCut],
     ..SIX
 };
@@ -234,25 +234,29 @@ const EIGHT: Step = Step {
     accident: accidents::LONG_ORDER,
     servers: &[],
     // `SlowReply` の数は、応答の遅れの、リース期間に対する割合(%)である。
-    trials: &[
-        Trial {
+    scopes: &[
+        SearchScope {
             workload: LONG,
             faults: &[Pause, LoseReply(Lock), SlowReply(70), Cut, PowerCut],
             bound: 1,
         },
-        Trial {
+        SearchScope {
             workload: FINE_GRAINED,
             faults: &[LoseReply(Lock), SlowReply(10), SlowReply(70), Cut, ShortenLease],
             bound: 1,
         },
-        Trial {
+        SearchScope {
             workload: LONG.solo().on_slow_clocks(),
             // 応答が 61% 遅れると、リースの残りは 3.9 秒になり、1 箱の 4 秒にわずかに足りない。
             faults: &[LoseReply(Lock), Hold(Lock), SlowReply(61)],
             bound: 2,
         },
         // リース期間を決め打ちしたワーカーを見つける。
-        Trial { workload: Workload::leasing(1_000).inspecting(4, 400), faults: &[], bound: 0 },
+        SearchScope {
+            workload: Workload::leasing(1_000).inspecting(4, 400),
+            faults: &[],
+            bound: 0,
+        },
     ],
     faults: &[
         Pause,
@@ -286,13 +290,17 @@ const NINE: Step = Step {
     accident: accidents::REDELIVERY,
     rules: &[Lease, Fencing, Register, Ownership, Durability, Apply],
     servers: &[Role::Store],
-    trials: &[
-        Trial { workload: PAIR, faults: MAIN_FAULTS, bound: 1 },
-        Trial { workload: PAIR.selling_out(), faults: MAIN_FAULTS, bound: 1 },
-        Trial { workload: PAIR.solo(), faults: MAIN_FAULTS, bound: 2 },
-        Trial { workload: EQUAL, faults: &[Pause, Crash, LoseReply(Any), Hold(Any)], bound: 2 },
+    scopes: &[
+        SearchScope { workload: PAIR, faults: MAIN_FAULTS, bound: 1 },
+        SearchScope { workload: PAIR.selling_out(), faults: MAIN_FAULTS, bound: 1 },
+        SearchScope { workload: PAIR.solo(), faults: MAIN_FAULTS, bound: 2 },
+        SearchScope {
+            workload: EQUAL,
+            faults: &[Pause, Crash, LoseReply(Any), Hold(Any)],
+            bound: 2,
+        },
         // 届かなかった出荷を再送しない誤りは多いので、ランダムな実行を待たずに見つける。
-        Trial { workload: PAIR.solo(), faults: &[Drop(Any)], bound: 1 },
+        SearchScope { workload: PAIR.solo(), faults: &[Drop(Any)], bound: 1 },
     ],
     faults: &[
         Pause,
@@ -361,8 +369,12 @@ const MAIN_FAULTS: &[Fault] =
     &[Pause, Crash, Redeliver, LoseReply(Any), Hold(Any), SlowReply(70), Cut, PowerCut];
 
 /// `cargo explore` の範囲。
-pub(super) const EXPLORED: [Trial; 3] = [
-    Trial { workload: PAIR, faults: MAIN_FAULTS, bound: 2 },
-    Trial { workload: PAIR.inspecting(3, 3_000).on_slow_clocks(), faults: MAIN_FAULTS, bound: 2 },
-    Trial { workload: EQUAL, faults: MAIN_FAULTS, bound: 3 },
+pub(super) const EXPLORED: [SearchScope; 3] = [
+    SearchScope { workload: PAIR, faults: MAIN_FAULTS, bound: 2 },
+    SearchScope {
+        workload: PAIR.inspecting(3, 3_000).on_slow_clocks(),
+        faults: MAIN_FAULTS,
+        bound: 2,
+    },
+    SearchScope { workload: EQUAL, faults: MAIN_FAULTS, bound: 3 },
 ];

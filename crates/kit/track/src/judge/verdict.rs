@@ -6,8 +6,8 @@ use crate::api::io::{Call, Verb};
 use crate::api::protocol::{Reply, Request, Role};
 use crate::engine::unrepeatable;
 use crate::engine::{
-    Cause, Delivery, Event, Exchange, Finding, Harm, Properties, Property, Setup, Story, Subject,
-    What,
+    Cause, Delivery, Event, EventKind, Exchange, Finding, Harm, Properties, Property, Setup,
+    Subject, Trace,
 };
 use crate::judge::explain::blame::{self, Blame};
 use crate::judge::explain::stall::{self, Stall};
@@ -25,7 +25,7 @@ const RUNNING_BOOKS: Properties = Properties::of(&[Property::RunningBooks]);
 #[derive(Clone, Debug, PartialEq)]
 pub struct Verdict {
     /// 起きたこと。不合格なら、それが決まったあとの出来事は除いてある
-    pub story: Story,
+    pub trace: Trace,
     /// 初めて仕様から外れたか、帳簿を狂わせた出来事の添字と、どう誤ったかを述べる文
     pub flaw: Option<(usize, String)>,
     /// `flaw` が、サーバーの応答の誤りか
@@ -44,21 +44,21 @@ impl Verdict {
     pub const FAILED: u8 = 3;
 
     /// `properties` を破る害だけを問う。
-    pub(super) fn of_harm(mut story: Story, properties: Properties) -> Verdict {
-        let found = story.harm(properties);
+    pub(super) fn of_harm(mut trace: Trace, properties: Properties) -> Verdict {
+        let found = trace.harm(properties);
         // 検品の重なりは、起きたところまでを見せれば分かる。
         if let Some((index, Harm::Overlap { .. })) = found {
-            story.events.truncate(index + 1);
+            trace.events.truncate(index + 1);
         }
         let harm = found.map(|(_, harm)| harm);
-        Verdict { story, flaw: None, blames_server: false, flaw_cause: Cause::Other, harm }
+        Verdict { trace, flaw: None, blames_server: false, flaw_cause: Cause::Other, harm }
     }
 
     /// 害に加えて、サーバーが `rules` に、ワーカーが `properties` に従ったかも問う。
-    pub(super) fn of(story: Story, rules: &'static [Rule], properties: Properties) -> Verdict {
-        let mut verdict = Verdict::of_harm(story, properties);
-        let story = &verdict.story;
-        let flaws = [server_flaw(story, rules), worker_flaw(story, properties)];
+    pub(super) fn of(trace: Trace, rules: &'static [Rule], properties: Properties) -> Verdict {
+        let mut verdict = Verdict::of_harm(trace, properties);
+        let trace = &verdict.trace;
+        let flaws = [server_flaw(trace, rules), worker_flaw(trace, properties)];
         // 先に外れたほう、つまり添字の小さいほうが、原因である。
         let Some(Flaw { blame, exposed, is_server, cause }) = flaws.into_iter().flatten().min()
         else {
@@ -71,7 +71,7 @@ impl Verdict {
         // 害があれば、そこに至るまでを見せる。ただし、終わらない実行の続きを見せても、何も分からない。
         verdict.harm.take_if(|harm| harm.is_endless());
         if verdict.harm.is_none() {
-            verdict.story.events.truncate(exposed + 1);
+            verdict.trace.events.truncate(exposed + 1);
         }
         verdict
     }
@@ -79,7 +79,7 @@ impl Verdict {
     /// 仕様違反のない実行で、害の始まった行を指す。
     fn trace_harm(&mut self, rules: &[Rule], properties: Properties) {
         match self.harm.as_ref().map(Harm::property) {
-            Some(Property::Books) => self.flaw = blame::first_wrong_entry(&self.story, rules),
+            Some(Property::Books) => self.flaw = blame::first_wrong_entry(&self.trace, rules),
             Some(Property::Progress) => self.trace_stall(properties),
             _ => {}
         }
@@ -88,9 +88,9 @@ impl Verdict {
     /// 先へ進めなくなった行を指し、そのあとの繰り返しを除く。
     fn trace_stall(&mut self, properties: Properties) {
         // 終わらないのも、在庫が負になるのも、その前に同じ注文を引き続けた結果でありうる。
-        let spoiled = self.story.harm(RUNNING_BOOKS).filter(|_| properties.has(Property::Books));
-        let Some((index, harm)) = spoiled.or_else(|| self.story.harm(RESPONSIVE)) else { return };
-        let events = &mut self.story.events;
+        let spoiled = self.trace.harm(RUNNING_BOOKS).filter(|_| properties.has(Property::Books));
+        let Some((index, harm)) = spoiled.or_else(|| self.trace.harm(RESPONSIVE)) else { return };
+        let events = &mut self.trace.events;
         let Some(Stall { blame, again, cause }) = stall::find(events, events[index].client) else {
             return;
         };
@@ -129,7 +129,7 @@ impl Verdict {
     /// 誤った行を矢印で指した時系列。
     pub(crate) fn timeline(&self) -> String {
         let note = self.flaw.as_ref().map(|(index, sentence)| (*index, sentence.as_str()));
-        self.story.transcript(note)
+        self.trace.transcript(note)
     }
 
     /// 合格か不合格かで分ける。
@@ -144,11 +144,11 @@ impl Verdict {
         }
         let replayed = match subject.twin() {
             // 判定が続くときは、覚えた出力を失わないように、起動し直さない。
-            Some(twin) if self.is_sound() => self.story.repeat(twin),
-            _ => self.story.replay(subject),
+            Some(twin) if self.is_sound() => self.trace.repeat(twin),
+            _ => self.trace.replay(subject),
         };
         // 元の記録は、不合格が決まったところで切ってあることがあるので、そこまでを比べる。
-        if !replayed.events.starts_with(&self.story.events) {
+        if !replayed.events.starts_with(&self.trace.events) {
             self.harm = Some(Harm::Failed(unrepeatable("プログラム")));
         }
     }
@@ -161,8 +161,8 @@ impl Verdict {
         if self.flaw.is_some() {
             return None;
         }
-        Some(match self.story.events.last()?.what {
-            What::Audited(stock) => format!("✓ 在庫は {stock} で、出荷も注文と合っている。"),
+        Some(match self.trace.events.last()?.what {
+            EventKind::Audited(stock) => format!("✓ 在庫は {stock} で、出荷も注文と合っている。"),
             // 在庫を調べずに終わるのは、ワーカーのないステップの事故だけである。
             _ => "✓ B はロックを取得できた。".to_owned(),
         })
@@ -197,13 +197,13 @@ impl Specs {
     /// `event` がサーバーの応答なら調べて、控える。
     pub(super) fn observe(&mut self, event: &Event) -> Check {
         let (request, reply) = match event.what {
-            What::Restarted(restart) if restart.role == Role::Lock => {
+            EventKind::Restarted(restart) if restart.role == Role::Lock => {
                 self.lock.restart(event.at, restart.ttl);
                 return Ok(());
             }
             // 最後の在庫の確認も、ストアへの `READ` である。
-            What::Audited(stock) => (Request::Read, Some(Reply::Value(stock))),
-            What::Exchanged(Exchange { call: Call::Ask(request), reply, delivery })
+            EventKind::Audited(stock) => (Request::Read, Some(Reply::Value(stock))),
+            EventKind::Exchanged(Exchange { call: Call::Ask(request), reply, delivery })
                 if delivery.arrives() =>
             {
                 (request, reply)
@@ -233,14 +233,14 @@ pub(super) struct Flaw {
 }
 
 /// サーバーが、初めて `rules` と違う応答をしたところ。
-pub(super) fn server_flaw(story: &Story, rules: &'static [Rule]) -> Option<Flaw> {
-    let mut specs = Specs::new(rules, story.setup);
-    for (index, event) in story.events.iter().enumerate() {
+pub(super) fn server_flaw(trace: &Trace, rules: &'static [Rule]) -> Option<Flaw> {
+    let mut specs = Specs::new(rules, trace.setup);
+    for (index, event) in trace.events.iter().enumerate() {
         if let Err(sentence) = specs.observe(event) {
             let is_impossible =
                 |stock: &u64| specs.store.as_ref().is_some_and(|it| !it.may_hold(*stock));
             let misread = stock_read(event).filter(is_impossible);
-            let write = misread.and_then(|stock| blame::lying_write(&story.events[..index], stock));
+            let write = misread.and_then(|stock| blame::lying_write(&trace.events[..index], stock));
             let blame = write.unwrap_or((index, sentence));
             let is_unhandled = event.exchange().is_some_and(|it| it.reply == Some(Reply::Error));
             let cause = if is_unhandled { Cause::Spelling } else { Cause::Other };
@@ -253,8 +253,8 @@ pub(super) fn server_flaw(story: &Story, rules: &'static [Rule]) -> Option<Flaw>
 /// `event` がストアの読み取りなら、返った在庫。
 fn stock_read(event: &Event) -> Option<u64> {
     match event.what {
-        What::Audited(stock) => Some(stock),
-        What::Exchanged(Exchange { call, reply: Some(Reply::Value(stock)), .. }) => {
+        EventKind::Audited(stock) => Some(stock),
+        EventKind::Exchanged(Exchange { call, reply: Some(Reply::Value(stock)), .. }) => {
             (call.verb() == Verb::Read).then_some(stock)
         }
         _ => None,
@@ -262,11 +262,11 @@ fn stock_read(event: &Event) -> Option<u64> {
 }
 
 /// ワーカーが、初めて `properties` の仕様から外れたところ。
-fn worker_flaw(story: &Story, properties: Properties) -> Option<Flaw> {
-    story.findings().into_iter().find_map(|(index, finding)| match finding {
+fn worker_flaw(trace: &Trace, properties: Properties) -> Option<Flaw> {
+    trace.findings().into_iter().find_map(|(index, finding)| match finding {
         Finding::Flaw(property, sentence) if properties.has(property) => {
             let cause = match property {
-                Property::WithinLease if follows_late_reply(story, index) => Cause::StaleClock,
+                Property::WithinLease if follows_late_reply(trace, index) => Cause::StaleClock,
                 Property::WithinLease => Cause::Deadline,
                 _ => Cause::Other,
             };
@@ -277,8 +277,8 @@ fn worker_flaw(story: &Story, properties: Properties) -> Option<Flaw> {
 }
 
 /// `index` の出来事の直前に、同じワーカーが遅れた応答を受け取ったか。
-fn follows_late_reply(story: &Story, index: usize) -> bool {
-    let previous = story.events[..index].iter().rfind(|it| it.client == story.events[index].client);
+fn follows_late_reply(trace: &Trace, index: usize) -> bool {
+    let previous = trace.events[..index].iter().rfind(|it| it.client == trace.events[index].client);
     let delivery = previous.and_then(Event::exchange).map(|it| it.delivery);
     matches!(delivery, Some(Delivery::ReplyLate(_)))
 }

@@ -4,7 +4,7 @@ use std::io::{self, BufReader, Write as _};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::{iter, thread};
 
-use super::wire::{KILL, parse_input, read_line, spell_output};
+use super::wire::{KILL, encode_output, parse_input, read_line};
 use crate::api::program::Program;
 use crate::engine::Subject as _;
 
@@ -46,7 +46,7 @@ fn serve_connection(program: Program, mut socket: &TcpStream) -> io::Result<()> 
             None => running.insert(program.instance(&input).map_err(io::Error::other)?),
         };
         let output = instance.feed(&input);
-        let Some(text) = spell_output(&output) else { return Ok(()) };
+        let Some(text) = encode_output(&output) else { return Ok(()) };
         socket.write_all(text.as_bytes())?;
     }
 }

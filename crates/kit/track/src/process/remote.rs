@@ -8,7 +8,7 @@ use std::time::Duration;
 use super::child::Process;
 use super::malformed;
 use super::watchdog::{LEAST_WAIT, POLL, Watchdog, allowance};
-use super::wire::{KILL, parse_output, read_line, spell_input};
+use super::wire::{KILL, encode_input, parse_output, read_line};
 use crate::engine::{Cause, Failure, Input, Instance, Output, Signal, Subject};
 
 /// サーバーとワーカーの 1 つごとに、このコマンドでプロセスを起動する。
@@ -113,7 +113,7 @@ impl Connection {
 
     /// `input` をためておく。送るのは、次に [`Connection::receive`] で出力を待つときである。
     pub(super) fn enqueue(&mut self, input: &Input) {
-        self.unwritten += &spell_input(input);
+        self.unwritten += &encode_input(input);
     }
 
     /// いま動かしているものを捨てさせる。この行も、次に出力を待つときに送る。

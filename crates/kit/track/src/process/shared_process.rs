@@ -22,17 +22,17 @@ const MOST_KNOWN: usize = 900_000;
 const BATCH: usize = 200;
 
 /// 判定にかける、別のプロセスのプログラム。
-pub struct Resident {
+pub struct SharedProcess {
     command: Vec<String>,
     /// 動いているプロセス。初めて使う前と、`restart` のあとは `None`
     host: RefCell<Option<Rc<Host>>>,
-    guessing: Rc<Cell<Guessing>>,
-    twin: OnceCell<Box<Resident>>,
+    guessing: Rc<Cell<Prediction>>,
+    twin: OnceCell<Box<SharedProcess>>,
 }
 
 /// 出力を予想するか。
 #[derive(Clone, Copy, PartialEq)]
-enum Guessing {
+enum Prediction {
     /// [`Subject::hurry`] の外なので、予想しない
     Off,
     On,
@@ -102,11 +102,11 @@ fn extend(key: u64, input: &Input) -> u64 {
     fingerprint::of(&(key, input))
 }
 
-impl Resident {
+impl SharedProcess {
     /// `command` は、プログラムを起動するコマンドである。起動するのは、初めて使うときである。
-    pub fn new(command: Vec<String>) -> Resident {
-        let guessing = Rc::new(Cell::new(Guessing::Off));
-        Resident { command, host: RefCell::new(None), guessing, twin: OnceCell::new() }
+    pub fn new(command: Vec<String>) -> SharedProcess {
+        let guessing = Rc::new(Cell::new(Prediction::Off));
+        SharedProcess { command, host: RefCell::new(None), guessing, twin: OnceCell::new() }
     }
 
     /// 動いているプロセス。まだなければ、起動する。
@@ -122,9 +122,9 @@ impl Resident {
     }
 }
 
-impl Subject for Resident {
+impl Subject for SharedProcess {
     fn instance(&self, _: &Input) -> Result<Box<dyn Instance>, String> {
-        Ok(Box::new(Guest {
+        Ok(Box::new(HostedInstance {
             host: self.host()?,
             guessing: self.guessing.clone(),
             predictor: Predictor::default(),
@@ -143,21 +143,21 @@ impl Subject for Resident {
     }
 
     fn hurry(&self, check: &mut dyn FnMut()) {
-        if self.guessing.get() == Guessing::Off {
-            self.guessing.set(Guessing::On);
+        if self.guessing.get() == Prediction::Off {
+            self.guessing.set(Prediction::On);
             check();
-            if self.guessing.replace(Guessing::Off) == Guessing::On {
+            if self.guessing.replace(Prediction::Off) == Prediction::On {
                 return;
             }
             // 覚えている出力には、外れた予想が混じっている。
             self.restart();
-            self.guessing.set(Guessing::Abandoned);
+            self.guessing.set(Prediction::Abandoned);
         }
         check();
     }
 
     fn twin(&self) -> Option<&dyn Subject> {
-        Some(&**self.twin.get_or_init(|| Box::new(Resident::new(self.command.clone()))))
+        Some(&**self.twin.get_or_init(|| Box::new(SharedProcess::new(self.command.clone()))))
     }
 
     fn restart(&self) {
@@ -167,9 +167,9 @@ impl Subject for Resident {
 }
 
 /// [`Host`] の中の、1 つのサーバーかワーカー。
-struct Guest {
+struct HostedInstance {
     host: Rc<Host>,
-    guessing: Rc<Cell<Guessing>>,
+    guessing: Rc<Cell<Prediction>>,
     predictor: Predictor,
     /// ここまでの入力の列の、フィンガープリント。まだ入力がなければ 0
     key: u64,
@@ -193,7 +193,7 @@ impl Unsent {
     }
 }
 
-impl Guest {
+impl HostedInstance {
     /// `input` への出力。覚えているか予想できれば、入力は、あとで追いつかせるために控える。
     fn answer(&mut self, input: &Input) -> Output {
         let known = self.host.known.borrow().get(&self.key).cloned();
@@ -204,7 +204,7 @@ impl Guest {
         }
 
         let output = match self.predictor.guess(input) {
-            Some(output) if self.guessing.get() == Guessing::On => {
+            Some(output) if self.guessing.get() == Prediction::On => {
                 let guess = Unsent { input: input.clone(), output: output.clone(), is_guess: true };
                 self.unsent.push(guess);
                 output
@@ -229,7 +229,7 @@ impl Guest {
         let has_guessed = self.has_guessed();
         let result = self.send_unsent();
         if has_guessed && result.is_err() {
-            self.guessing.set(Guessing::Missed);
+            self.guessing.set(Prediction::Missed);
         }
         result
     }
@@ -257,9 +257,9 @@ impl Guest {
     }
 }
 
-impl Instance for Guest {
+impl Instance for HostedInstance {
     fn feed(&mut self, input: &Input) -> Output {
-        if self.guessing.get() == Guessing::Missed {
+        if self.guessing.get() == Prediction::Missed {
             return Output::Failed("予想が外れたので、判定をやり直す。".to_owned().into());
         }
         self.key = extend(self.key, input);
@@ -269,10 +269,10 @@ impl Instance for Guest {
     }
 }
 
-impl Drop for Guest {
+impl Drop for HostedInstance {
     fn drop(&mut self) {
         // 予想を残したまま実行が終わっても、合否は、本物の出力で決める。
-        if self.guessing.get() == Guessing::On && self.has_guessed() {
+        if self.guessing.get() == Prediction::On && self.has_guessed() {
             self.connection = self.catch_up().ok();
         }
         if let Some(connection) = self.connection.take() {

@@ -4,7 +4,7 @@ use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
 use std::time::Duration;
 
-use crate::api::disk::{Operation, parse_record, spell};
+use crate::api::disk::{Operation, encode, parse_record};
 use crate::api::io::Order;
 use crate::api::protocol::{Malformed, Request, Role, parse};
 use crate::engine::{Input, Output};
@@ -46,12 +46,12 @@ pub fn ask(address: &str, request: Request) -> io::Result<String> {
 }
 
 /// `input` を表す行。
-pub(crate) fn spell_input(input: &Input) -> String {
+pub(crate) fn encode_input(input: &Input) -> String {
     match input {
         Input::Boot { role, ttl, records } => {
             let mut lines = String::new();
             for record in records {
-                lines += &format!("RECORD {}\n", spell(record));
+                lines += &format!("RECORD {}\n", encode(record));
             }
             match role {
                 Role::Lock => lines + &format!("LOCK {ttl}\n"),
@@ -67,7 +67,7 @@ pub(crate) fn spell_input(input: &Input) -> String {
     }
 }
 
-/// [`spell_input`] の逆。`lines` から、1 つの入力のぶんだけ読む。
+/// [`encode_input`] の逆。`lines` から、1 つの入力のぶんだけ読む。
 pub(crate) fn parse_input(lines: &mut impl Iterator<Item = String>) -> Result<Input, Malformed> {
     let mut records = Vec::new();
     let mut line = lines.next().ok_or(Malformed)?;
@@ -103,13 +103,13 @@ fn split_head(line: &str) -> (&str, &str) {
 }
 
 /// `output` を表す行。続けられなくなったことは、接続を閉じて伝えるので `None`。
-pub(super) fn spell_output(output: &Output) -> Option<String> {
+pub(super) fn encode_output(output: &Output) -> Option<String> {
     match output {
         Output::Reply { reply, operations } => {
             let mut lines = String::new();
             for operation in operations {
                 match operation {
-                    Operation::Append(record) => lines += &format!("APPEND {}\n", spell(record)),
+                    Operation::Append(record) => lines += &format!("APPEND {}\n", encode(record)),
                     Operation::Sync => lines += "SYNC\n",
                 }
             }

@@ -20,10 +20,10 @@ use std::rc::Rc;
 use crate::api::io::Call;
 use crate::api::protocol::Ms;
 use crate::engine::{
-    Delivery, Event, Failure, Input, Instance, Move, Output, Run, Subject, What, seconds,
+    Delivery, Event, EventKind, Failure, Input, Instance, Move, Output, Run, Subject, seconds,
 };
 use crate::judge::Verdict;
-use crate::process::{Attached, parse_input, spell_input};
+use crate::process::{Attached, encode_input, parse_input};
 use crate::runtime::call_site::MARK;
 
 /// 最後に不合格になった実行を書き留めるファイル。
@@ -32,7 +32,7 @@ pub const FAILED_RUN: &str = ".judge/failed-run";
 const LONG_SLEEP: Ms = 100_000;
 
 /// 読者のコードに渡した入力と、返った出力。
-type Fed = (Input, Output);
+type RecordedCall = (Input, Output);
 
 /// 親プロセスに知らせる。
 pub(crate) fn tell(kind: &str, text: &str) {
@@ -42,14 +42,14 @@ pub(crate) fn tell(kind: &str, text: &str) {
 
 /// `verdict` の実行を、[`FAILED_RUN`] の形に書く。
 pub(crate) fn record(subject: &dyn Subject, verdict: &Verdict) -> String {
-    let story = &verdict.story;
+    let trace = &verdict.trace;
     let recorder = Recorder { inner: subject, fed: Rc::default() };
-    let mut run = Run::new(&recorder, story.setup, &story.jobs);
-    let mut text = format!("say {}\nsay \n", story.title.replace('\n', "\nsay "));
+    let mut run = Run::new(&recorder, trace.setup, &trace.jobs);
+    let mut text = format!("say {}\nsay \n", trace.title.replace('\n', "\nsay "));
     text.extend(recorder.fed.take().iter().map(|fed| feed_line("", fed)));
-    for chosen in &story.moves {
+    for chosen in &trace.moves {
         let first = run.events().len();
-        if first >= story.events.len() {
+        if first >= trace.events.len() {
             break;
         }
         run.play(*chosen);
@@ -59,7 +59,7 @@ pub(crate) fn record(subject: &dyn Subject, verdict: &Verdict) -> String {
         };
 
         // サーバーの出力は、その応答の行より先に見せる。エラーは、応答のない行のあとに見せる。
-        let (before, after): (Vec<Fed>, _) = recorder
+        let (before, after): (Vec<RecordedCall>, _) = recorder
             .fed
             .take()
             .into_iter()
@@ -68,7 +68,7 @@ pub(crate) fn record(subject: &dyn Subject, verdict: &Verdict) -> String {
         for (index, event) in run.events().iter().enumerate().skip(first) {
             // 初めて届いた注文は、題に書いてある。
             let is_first = || run.events()[..index].iter().all(|it| it.order != event.order);
-            if event.what != What::Started || !is_first() {
+            if event.what != EventKind::Started || !is_first() {
                 text += &event_lines(verdict, index, event);
             }
         }
@@ -79,10 +79,10 @@ pub(crate) fn record(subject: &dyn Subject, verdict: &Verdict) -> String {
 }
 
 /// `fed` の行。`worker` は、受け手がワーカーのときの呼び名である。
-fn feed_line(worker: &str, (input, output): &Fed) -> String {
+fn feed_line(worker: &str, (input, output): &RecordedCall) -> String {
     let is_server = matches!(input, Input::Boot { .. } | Input::Request { .. });
     let recipient = if is_server { input.recipient() } else { worker };
-    let input = spell_input(input).replace('\n', ";");
+    let input = encode_input(input).replace('\n', ";");
     format!("feed {recipient}\t{input}\t{}\n", gist(output))
 }
 
@@ -90,7 +90,7 @@ fn feed_line(worker: &str, (input, output): &Fed) -> String {
 fn event_lines(verdict: &Verdict, index: usize, event: &Event) -> String {
     // 滞っていたリクエストが届くころには、ワーカーは先へ進んでいる。
     let is_call = event.exchange().is_some_and(|it| it.delivery != Delivery::Landed);
-    let is_stuck = event.what == What::Overdue && verdict.flaw.is_none();
+    let is_stuck = event.what == EventKind::Overdue && verdict.flaw.is_none();
     let client = if is_call || is_stuck { event.client.label() } else { "" };
     let mut lines = format!("event {client}\t{event}\n");
     if is_stuck {
@@ -118,7 +118,7 @@ fn gist(output: &Output) -> String {
 /// 入力と出力を控えながら、`inner` を動かす。
 struct Recorder<T> {
     inner: T,
-    fed: Rc<RefCell<Vec<Fed>>>,
+    fed: Rc<RefCell<Vec<RecordedCall>>>,
 }
 
 impl Subject for Recorder<&dyn Subject> {

@@ -12,7 +12,7 @@ use std::sync::mpsc::{self, Receiver, Sender};
 use std::time::{Duration, Instant};
 use std::{env, thread};
 
-use crate::api::disk::{Operation, Record, parse_record, spell};
+use crate::api::disk::{Operation, Record, encode, parse_record};
 use crate::api::io::{Call, Order};
 use crate::api::program::Program;
 use crate::api::protocol::{Ms, Name, Reply, Request, Role};
@@ -34,7 +34,7 @@ const STORE_PORT: u16 = 7002;
 const INSPECTION: Ms = 4_000;
 
 /// エラーは、そのまま読者に見せる文である。
-type Outcome<T = ()> = Result<T, Box<dyn Error>>;
+type Result<T = (), E = Box<dyn Error>> = std::result::Result<T, E>;
 /// 処理を待っているリクエストと、その応答の送り先。
 type Pending = (Request, Sender<Reply>);
 
@@ -68,7 +68,7 @@ pub fn main(program: Program) -> ExitCode {
 /// # Errors
 ///
 /// 引数を読めないか、ディスクに書けないか、プログラムが続けられなくなった。
-pub fn run(subject: &dyn Subject, words: &[&str]) -> Outcome {
+pub fn run(subject: &dyn Subject, words: &[&str]) -> Result {
     match *words {
         ["lockd"] => serve(subject, Role::Lock, Setup::STORY.ttl, DATA, LOCK_PORT),
         // ストアは、リース期間を使わない。
@@ -81,12 +81,12 @@ pub fn run(subject: &dyn Subject, words: &[&str]) -> Outcome {
 }
 
 /// 引数の 1 語を読む。読めなければ、使い方をエラーとして返す。
-fn parse<T: FromStr>(word: &str) -> Outcome<T> {
+fn parse<T: FromStr>(word: &str) -> Result<T> {
     word.parse().map_err(|_| USAGE.into())
 }
 
 /// `directory` に記録を置くサーバーとして、`port` で待ち受ける。
-fn serve(subject: &dyn Subject, role: Role, ttl: Ms, directory: &str, port: u16) -> Outcome {
+fn serve(subject: &dyn Subject, role: Role, ttl: Ms, directory: &str, port: u16) -> Result {
     fs::create_dir_all(directory)?;
     // ロックサーバーなら、アドレスは `lockd` に、記録は `lockd.log` に置く。
     let address_file = Path::new(directory).join(role.command());
@@ -111,7 +111,7 @@ fn serve(subject: &dyn Subject, role: Role, ttl: Ms, directory: &str, port: u16)
 }
 
 /// `port` で待ち受け、そのアドレスを `address_file` に書く。届いたリクエストが並ぶ列を返す。
-fn listen(port: u16, address_file: &Path) -> Outcome<Receiver<Pending>> {
+fn listen(port: u16, address_file: &Path) -> Result<Receiver<Pending>> {
     let listener = process::announce(port)?;
     fs::write(address_file, listener.local_addr()?.to_string())?;
     let (queue, requests) = mpsc::channel();
@@ -120,7 +120,7 @@ fn listen(port: u16, address_file: &Path) -> Outcome<Receiver<Pending>> {
 }
 
 /// `path` の記録のファイルと、その中身。なければ作る。
-fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
+fn open_log(path: &Path) -> Result<(File, Vec<Record>)> {
     // 追記のモードで開くと、Windows では切り詰められない。
     let mut file =
         File::options().read(true).write(true).create(true).truncate(false).open(path)?;
@@ -151,7 +151,7 @@ fn open_log(path: &Path) -> Outcome<(File, Vec<Record>)> {
 }
 
 /// `server` に `input` を渡し、ディスクの操作を `file` に済ませてから、応答を返す。
-fn execute(server: &mut dyn Instance, input: &Input, file: &mut File) -> Outcome<Reply> {
+fn execute(server: &mut dyn Instance, input: &Input, file: &mut File) -> Result<Reply> {
     let (reply, operations) = match server.feed(input) {
         Output::Reply { reply, operations } => (reply, operations),
         Output::Failed(failure) => return Err(failure.sentence.into()),
@@ -160,7 +160,7 @@ fn execute(server: &mut dyn Instance, input: &Input, file: &mut File) -> Outcome
     };
     for operation in operations {
         let result = match operation {
-            Operation::Append(record) => file.write_all((spell(&record) + "\n").as_bytes()),
+            Operation::Append(record) => file.write_all((encode(&record) + "\n").as_bytes()),
             Operation::Sync => file.sync_all(),
         };
         // 失敗した `fsync` は、やり直して成功しても、書けたことにならない。
@@ -198,7 +198,7 @@ fn submit(line: &str, queue: &Sender<Pending>) -> Option<Reply> {
 }
 
 /// `quantity` 個の注文を 1 件、手で起動したサーバーを相手に処理する。
-fn work(subject: &dyn Subject, name: Name, quantity: u64) -> Outcome {
+fn work(subject: &dyn Subject, name: Name, quantity: u64) -> Result {
     let order = Order { id: random(), quantity, boxes: 1, inspection: INSPECTION };
     let mut input = Input::Start { name, order };
     let mut worker = subject.instance(&input)?;

@@ -32,7 +32,7 @@ use crate::process::lines_of;
 use crate::process::watchdog::{POLL, Watchdog, allowance};
 use crate::runtime::call_site::MARK;
 use crate::runtime::replay::{self, FAILED_RUN, tell};
-use crate::terminal::Notice;
+use crate::terminal::ProgressLine;
 
 /// 子プロセスに渡す、最初の引数。
 pub const CHILD: &str = "--judge";
@@ -197,7 +197,7 @@ impl Subject for WithHeartbeat<&dyn Subject> {
 
 /// 子プロセスの終わり方。
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Ending {
+pub enum ExitKind {
     /// すべて通った
     Passed,
     /// このステップで外れた
@@ -208,7 +208,7 @@ pub enum Ending {
 
 /// 子プロセスの出力。
 #[derive(Default)]
-pub struct Printed {
+pub struct ChildOutput {
     /// 読者のコードの、最後の実行からあとの出力
     pub own: String,
     /// 不合格になった実行の時系列
@@ -220,7 +220,7 @@ pub struct Printed {
 }
 
 /// 判定の途中の知らせ。
-pub enum News<'a> {
+pub enum ProgressEvent<'a> {
     /// 読者に見せる 1 行
     Line(&'a str),
     /// このステップに通った
@@ -228,7 +228,7 @@ pub enum News<'a> {
 }
 
 /// 途中の知らせの受け手。
-pub type Listener<'a> = &'a dyn Fn(News);
+pub type Listener<'a> = &'a dyn Fn(ProgressEvent);
 
 /// 親プロセスの側。`child` を実行し、終わり方と出力を返す。
 ///
@@ -241,7 +241,7 @@ pub fn run(
     mut child: Command,
     is_watched: bool,
     listener: Listener,
-) -> io::Result<(Ending, Printed)> {
+) -> io::Result<(ExitKind, ChildOutput)> {
     // 出力を起きた順に読めるように、標準出力と標準エラー出力を 1 本のパイプにまとめる。
     let (reader, writer) = io::pipe()?;
     child.stdout(writer.try_clone()?).stderr(writer);
@@ -257,7 +257,7 @@ pub fn run(
     let mut log = Log {
         step: 1,
         kept: VecDeque::new(),
-        printed: Printed::default(),
+        printed: ChildOutput::default(),
         notice: None,
         watchdog: Watchdog::start(Duration::ZERO),
     };
@@ -268,11 +268,11 @@ pub fn run(
     // 判定を終えた子だけが、`PASSED` か `FAILED` で終了する。
     let status = process.wait()?;
     let ending = match status.code().and_then(|code| u8::try_from(code).ok()) {
-        Some(PASSED) => Ending::Passed,
-        Some(FAILED) => Ending::Failed(log.step),
-        _ => Ending::Aborted(log.step),
+        Some(PASSED) => ExitKind::Passed,
+        Some(FAILED) => ExitKind::Failed(log.step),
+        _ => ExitKind::Aborted(log.step),
     };
-    Ok((ending, Printed { own: log.kept.into_iter().collect(), ..log.printed }))
+    Ok((ending, ChildOutput { own: log.kept.into_iter().collect(), ..log.printed }))
 }
 
 /// 子プロセスから受け取ったこと。
@@ -282,9 +282,9 @@ struct Log {
     /// 読者のコードの出力のうち、見せるもの
     kept: VecDeque<String>,
     /// 不合格の報告
-    printed: Printed,
+    printed: ChildOutput,
     /// いましていることの、長引いたときの知らせ
-    notice: Option<Notice>,
+    notice: Option<ProgressLine>,
     /// 最後の知らせから、待っている時間
     watchdog: Watchdog,
 }
@@ -330,15 +330,15 @@ impl Log {
             Some(("doing", text)) => {
                 // 入れ子にならないように、前の知らせを先に捨てる。
                 self.notice = None;
-                self.notice = Some(Notice::new(text));
+                self.notice = Some(ProgressLine::new(text));
             }
             Some(("progress", percent)) => {
                 if let Some(notice) = &self.notice {
                     notice.advance(percent.parse().unwrap_or(0));
                 }
             }
-            Some(("say", text)) => listener(News::Line(text)),
-            Some(("passed", _)) => listener(News::Passed(self.step)),
+            Some(("say", text)) => listener(ProgressEvent::Line(text)),
+            Some(("passed", _)) => listener(ProgressEvent::Passed(self.step)),
             Some(("timeline", text)) => self.printed.timeline += &format!("{text}\n"),
             Some(("ending", text)) => self.printed.ending += &format!("{text}\n"),
             Some(("cause", name)) => self.printed.cause = Cause::named(name),

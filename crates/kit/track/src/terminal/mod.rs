@@ -7,7 +7,7 @@ use std::io::{self, IsTerminal as _, Write as _};
 use std::sync::mpsc::{self, Receiver};
 use std::{env, thread};
 
-pub use progress_line::{Notice, bar};
+pub use progress_line::{ProgressLine, bar};
 pub use remedy::{remedy, with_remedy};
 
 use crate::engine::half_width;

@@ -27,13 +27,13 @@ fn status() -> MutexGuard<'static, Option<Status>> {
 /// 処理の間だけ持っておく。端末では 1 行を書き直し続け、捨てると消す。パイプには 1 回だけ書く。
 /// 入れ子にすると、外側だけが知らせる。
 #[must_use]
-pub struct Notice {
+pub struct ProgressLine {
     is_outermost: bool,
 }
 
-impl Notice {
+impl ProgressLine {
     /// `doing` は、「ビルドしている。」のような文である。
-    pub fn new(doing: &str) -> Notice {
+    pub fn new(doing: &str) -> ProgressLine {
         static TICKER: Once = Once::new();
         TICKER.call_once(|| drop(thread::spawn(keep_showing)));
         let mut status = status();
@@ -41,7 +41,7 @@ impl Notice {
         let doing = doing.to_owned();
         let started = Instant::now();
         status.get_or_insert(Status { doing, percent: None, started, is_shown: false });
-        Notice { is_outermost }
+        ProgressLine { is_outermost }
     }
 
     /// 全体の `percent` パーセントまで進んだことにする。
@@ -52,7 +52,7 @@ impl Notice {
     }
 }
 
-impl Drop for Notice {
+impl Drop for ProgressLine {
     fn drop(&mut self) {
         if self.is_outermost {
             erase(status().take().as_ref());

@@ -3,8 +3,8 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use track::engine::{
-    Client, Delivery, Fault, Harm, Input, Job, Loss, Move, Operation, Output, Run, Setup, Subject,
-    What,
+    Client, Delivery, EventKind, Fault, Harm, Input, Job, Loss, Move, Operation, Output, Run,
+    Setup, Subject,
 };
 use track::judge::{Pace, STEPS, Verdict, explore};
 use track::{Call, Name, Program, Reply, Request, Role, Verb};
@@ -79,7 +79,7 @@ fn a_server_is_tried_alone_and_the_sequence_is_shrunk() {
     });
     let verdict =
         assert_rejected(1, &anyone_releases, &[SERVER_ALONE, "B は、いまの持ち主ではない"]);
-    assert_eq!(verdict.story.events.len(), 2);
+    assert_eq!(verdict.trace.events.len(), 2);
 }
 
 #[test]
@@ -150,8 +150,9 @@ fn a_server_dies_between_two_disk_operations() {
         })
     });
     let verdict = assert_rejected(7, &in_two_records, &[SERVER_ALONE, "1 回まで操作したところで"]);
-    let is_killed = |what: &What| matches!(what, What::Restarted(it) if it.loss == Loss::Nothing);
-    assert!(verdict.story.events.iter().any(|event| is_killed(&event.what)));
+    let is_killed =
+        |what: &EventKind| matches!(what, EventKind::Restarted(it) if it.loss == Loss::Nothing);
+    assert!(verdict.trace.events.iter().any(|event| is_killed(&event.what)));
 }
 
 /// ワーカーが、`verb` の呼び出しのタイムアウトを受けるところか。
@@ -226,7 +227,7 @@ fn random_runs_go_beyond_the_search_and_are_shrunk() {
         _ => None,
     });
     let verdict = assert_rejected(4, &narrow_ids, &["OK と答えたのに"]);
-    let boxes: Vec<u64> = verdict.story.jobs.iter().map(|job| job.order.boxes).collect();
+    let boxes: Vec<u64> = verdict.trace.jobs.iter().map(|job| job.order.boxes).collect();
     assert_eq!(boxes, [1, 1], "{verdict}");
     let printed = verdict.to_string();
     assert!(!printed.contains("止まる") && !printed.contains("タイムアウト"), "{printed}");
@@ -269,7 +270,7 @@ fn the_same_fault_is_repeated_and_needless_orders_are_dropped() {
         (part.memo == 20).then_some(Output::Done)
     });
     let verdict = assert_rejected(4, &twenty_tries, &["同じ故障が 20 回続く"]);
-    assert_eq!(verdict.story.jobs.len(), 1);
+    assert_eq!(verdict.trace.jobs.len(), 1);
 }
 
 #[test]
@@ -323,7 +324,7 @@ fn the_audit_needs_a_stock() {
     let mute = Program { store: |_| Box::new(|_, _| Reply::Ok), ..RIGHT };
     let mut run = Run::new(&mute, Setup::STORY, &[]);
     run.finish();
-    let failure = What::Failed("ストアが、READ に OK を返した。".to_owned().into());
+    let failure = EventKind::Failed("ストアが、READ に OK を返した。".to_owned().into());
     assert_eq!((run.events()[0].client, &run.events()[0].what), (Client::Admin, &failure));
 }
 

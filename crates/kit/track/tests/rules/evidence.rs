@@ -3,11 +3,11 @@
 use track::engine::Setup;
 use track::judge::{STEPS, Verdict};
 
-use crate::timeline::{assert_flaw, story};
+use crate::timeline::{assert_flaw, trace};
 
 /// ステップ `number` の判定の表示。
 fn printed(number: usize, timeline: &str) -> Vec<String> {
-    squeezed(&STEPS[number - 1].judge(story(Setup::STORY, timeline)))
+    squeezed(&STEPS[number - 1].judge(trace(Setup::STORY, timeline)))
 }
 
 /// `verdict` の表示の、空でない行。行の中の空白は、1 つに詰める。
@@ -180,7 +180,7 @@ fn a_blamed_box_comes_with_the_clock_and_a_count_of_folded_boxes() {
         let (at, reading) = (nth * 2_000, nth * 1_600);
         timeline += &format!("\n{at} A NOW → VALUE {reading}\n{at} A INSPECT");
     }
-    let verdict = STEPS[7].judge(story(Setup::leasing(13_000), &timeline));
+    let verdict = STEPS[7].judge(trace(Setup::leasing(13_000), &timeline));
     assert_eq!(
         squeezed(&verdict),
         [
@@ -320,8 +320,8 @@ fn a_wrong_reply_names_the_earlier_step_that_forbids_it() {
         ("0 A RELEASE A 2 → OK", "ステップ 6"),
         ("0 A APPLY 2 95 41 → OK\n0 - RESTART store\n0 A WRITE 1 97 → OK", "ステップ 7"),
     ] {
-        let story = story(Setup::STORY, &format!("0 A ACQUIRE A → GRANTED 1 10000\n{last}"));
-        let verdict = STEPS[7].judge(story).citing(&STEPS[..7]);
+        let trace = trace(Setup::STORY, &format!("0 A ACQUIRE A → GRANTED 1 10000\n{last}"));
+        let verdict = STEPS[7].judge(trace).citing(&STEPS[..7]);
         assert!(verdict.to_string().contains(step), "{verdict}");
     }
 }

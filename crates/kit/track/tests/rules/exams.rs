@@ -16,7 +16,7 @@ use track::judge::exam::{cost, review};
 use track::{Call, Program, Reply, Request, Role};
 
 use crate::programs::{Altered, Part, RIGHT, Wrong, assert_fails};
-use crate::timeline::{assert_arrows, story};
+use crate::timeline::{assert_arrows, trace};
 
 const BOTH: Program = track::program!(lock::Lock, store::Store, worker::run);
 /// 修了課題 2 の解答。
@@ -34,7 +34,7 @@ fn cancelling(mistake: fn(&mut Part, &Input) -> Option<Output>) -> Altered {
 /// 修了課題 2 の判定が、`timeline` の矢印の行を指す。
 #[track_caller]
 fn assert_flaw(timeline: &str) {
-    let verdict = EXAM.judge(story(Setup { may_refuse: true, ..Setup::STORY }, timeline));
+    let verdict = EXAM.judge(trace(Setup { may_refuse: true, ..Setup::STORY }, timeline));
     assert_arrows(timeline, verdict.flaw.into_iter().collect());
 }
 
@@ -198,7 +198,7 @@ fn exam_2_cuts_the_power_of_an_old_store() {
     let verdict = shortage::age_store(&forgetful).unwrap_err();
     assert!(verdict.to_string().contains(REVIVED), "{verdict}");
     // 最後の再配信を待たずに、その場で見つける。
-    assert!(verdict.story.events.len() < 4_000);
+    assert!(verdict.trace.events.len() < 4_000);
 
     let tokenless = cancelling(|part, input| {
         Some(part.rewrite(input, |_, operations| on_cancellation(operations, |it| it[1] = 0)))
@@ -214,7 +214,7 @@ fn exam_2_asks_a_restarted_store_for_old_decisions() {
         let records = records[records.len().saturating_sub(100)..].to_vec();
         Some(part.feed(&Input::Boot { role: Role::Store, ttl: *ttl, records }))
     });
-    assert!(shortage::age_store(&shortsighted).unwrap_err().story.events.len() < 2_000);
+    assert!(shortage::age_store(&shortsighted).unwrap_err().trace.events.len() < 2_000);
 
     // 電源断を間引くころに、記録の形は変えずに、ID を誤る。
     let garbled = cancelling(|part, input| {

@@ -3,13 +3,13 @@
 use track::engine::{Finding, Property, Setup};
 use track::judge::STEPS;
 
-use crate::timeline::{assert_arrows, story};
+use crate::timeline::{assert_arrows, trace};
 
 /// 帳簿の見つけることが、`timeline` の矢印と過不足なく合う。
 #[track_caller]
 fn finds(timeline: &str) {
-    let story = story(Setup { may_refuse: true, ..Setup::STORY }, timeline);
-    let flaws = story.findings().into_iter().filter_map(|(index, finding)| match finding {
+    let trace = trace(Setup { may_refuse: true, ..Setup::STORY }, timeline);
+    let flaws = trace.findings().into_iter().filter_map(|(index, finding)| match finding {
         Finding::Flaw(Property::Settled, sentence) => Some((index, sentence)),
         _ => None,
     });
@@ -120,7 +120,7 @@ fn an_order_that_came_later_is_no_reason_to_have_cancelled() {
 #[test]
 fn where_orders_may_be_cancelled_the_reader_decides_what_apply_answers() {
     let setup = Setup { may_refuse: true, ..Setup::STORY };
-    assert!(STEPS[8].judge(story(setup, "0 - APPLY 1 97 41 → REFUSED")).is_sound());
+    assert!(STEPS[8].judge(trace(setup, "0 - APPLY 1 97 41 → REFUSED")).is_sound());
 }
 
 #[test]

@@ -105,7 +105,7 @@ fn the_latest_order_is_asked_for_at_once_and_every_order_at_the_end() {
         })
     });
     let verdict = STEPS[8].age_servers(&young).unwrap_err();
-    assert!(verdict.story.events.len() < 110, "{verdict}");
+    assert!(verdict.trace.events.len() < 110, "{verdict}");
 
     // 電源断を間引くころに、記録の形は変えずに、ID を誤る。
     let old = Wrong(|part, input| {

@@ -3,7 +3,7 @@
 use track::engine::{Monitor, Property, Setup};
 use track::judge::STEPS;
 
-use crate::timeline::{assert_findings, story};
+use crate::timeline::{assert_findings, trace};
 
 #[track_caller]
 fn finds(timeline: &str) {
@@ -602,7 +602,7 @@ fn an_update_is_lost_even_if_the_stock_stays_the_same() {
 
 /// `timeline` のすべてを見たモニター。
 fn after(timeline: &str) -> Monitor {
-    story(Setup::STORY, timeline).monitor()
+    trace(Setup::STORY, timeline).monitor()
 }
 
 #[test]

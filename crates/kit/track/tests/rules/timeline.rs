@@ -5,13 +5,13 @@
 //! `↑` で始まる行は、その上の出来事で見つかるはずのことを表す。
 
 use track::engine::{
-    Client, Clock, Delivery, Event, Exchange, Finding, Loss, Restart, Setup, Story, What,
+    Client, Clock, Delivery, Event, EventKind, Exchange, Finding, Loss, Restart, Setup, Trace,
 };
 use track::judge::STEPS;
 use track::{Call, Order, Reply, Role};
 
 /// `timeline` の出来事からなる記録。
-pub(crate) fn story(setup: Setup, timeline: &str) -> Story {
+pub(crate) fn trace(setup: Setup, timeline: &str) -> Trace {
     let mut orders = [None; Client::ALL.len()];
     let mut events = Vec::new();
     for line in event_lines(timeline) {
@@ -26,13 +26,13 @@ pub(crate) fn story(setup: Setup, timeline: &str) -> Story {
         let order = orders[client as usize];
         events.push(Event { at, client, order, what: what(&words[2..]), stock: None });
     }
-    Story { title: String::new(), setup, jobs: Vec::new(), moves: Vec::new(), events }
+    Trace { title: String::new(), setup, jobs: Vec::new(), moves: Vec::new(), events }
 }
 
 /// モニターの見つけることが、`timeline` の矢印と過不足なく合う。
 #[track_caller]
 pub(crate) fn assert_findings(setup: Setup, timeline: &str) {
-    let findings = story(setup, timeline).findings().into_iter().map(|(index, finding)| {
+    let findings = trace(setup, timeline).findings().into_iter().map(|(index, finding)| {
         let text = match finding {
             Finding::Harm(harm) => format!("{:?}: {harm}", harm.property()),
             Finding::Flaw(property, sentence) => format!("{property:?}: {sentence}"),
@@ -46,7 +46,7 @@ pub(crate) fn assert_findings(setup: Setup, timeline: &str) {
 /// ステップ `number` の判定が、`timeline` の矢印の行を指す。矢印がなければ、どこも指さない。
 #[track_caller]
 pub(crate) fn assert_flaw(number: usize, timeline: &str) {
-    let verdict = STEPS[number - 1].judge(story(Setup::STORY, timeline));
+    let verdict = STEPS[number - 1].judge(trace(Setup::STORY, timeline));
     assert_arrows(timeline, verdict.flaw.into_iter().collect());
 }
 
@@ -78,25 +78,25 @@ fn client(label: &str) -> Client {
     found.unwrap_or_else(|| panic!("{label} というクライアントはいない"))
 }
 
-fn what(words: &[&str]) -> What {
+fn what(words: &[&str]) -> EventKind {
     let lock = Restart::of(Role::Lock, Loss::Unsynced);
     match *words {
-        ["START", ..] => What::Started,
-        ["PAUSE"] => What::Paused,
-        ["RESUME"] => What::Resumed,
-        ["CRASH"] => What::Crashed,
-        ["FINISH"] => What::Finished,
-        ["OVERDUE"] => What::Overdue,
-        ["FAIL", sentence] => What::Failed(sentence.to_owned().into()),
-        ["AUDIT", stock] => What::Audited(stock.parse().unwrap()),
-        ["RESTART", "lock"] => What::Restarted(lock),
+        ["START", ..] => EventKind::Started,
+        ["PAUSE"] => EventKind::Paused,
+        ["RESUME"] => EventKind::Resumed,
+        ["CRASH"] => EventKind::Crashed,
+        ["FINISH"] => EventKind::Finished,
+        ["OVERDUE"] => EventKind::Overdue,
+        ["FAIL", sentence] => EventKind::Failed(sentence.to_owned().into()),
+        ["AUDIT", stock] => EventKind::Audited(stock.parse().unwrap()),
+        ["RESTART", "lock"] => EventKind::Restarted(lock),
         ["RESTART", "lock", ttl] => {
-            What::Restarted(Restart { ttl: Some(ttl.parse().unwrap()), ..lock })
+            EventKind::Restarted(Restart { ttl: Some(ttl.parse().unwrap()), ..lock })
         }
-        ["RESTART", "store"] => What::Restarted(Restart::of(Role::Store, Loss::Unsynced)),
-        ["ROLLBACK", "store"] => What::Restarted(Restart::of(Role::Store, Loss::Latest(1))),
-        ["STEP", "lock", by] => What::ClockStepped(Clock::Lock, by.parse().unwrap()),
-        _ => What::Exchanged(exchange(&words.join(" "))),
+        ["RESTART", "store"] => EventKind::Restarted(Restart::of(Role::Store, Loss::Unsynced)),
+        ["ROLLBACK", "store"] => EventKind::Restarted(Restart::of(Role::Store, Loss::Latest(1))),
+        ["STEP", "lock", by] => EventKind::ClockStepped(Clock::Lock, by.parse().unwrap()),
+        _ => EventKind::Exchanged(exchange(&words.join(" "))),
     }
 }
 

@@ -1,6 +1,6 @@
 //! 記録した出来事を、図の手にする。
 
-use chart::{Effect, Kind, Lane, Pen, State, Stop, TimeUnit, Timeline};
+use chart::{Effect, Lane, LaneKind, Pen, State, Stop, TimeUnit, Timeline};
 use model_types::Client::{A, B};
 use model_types::{DOUBLE_ACQUISITION, HarmKind, Ledger};
 
@@ -20,11 +20,11 @@ impl Scenario {
     #[must_use]
     pub fn timeline(&self, operations: &[Operation]) -> Timeline {
         let lanes = vec![
-            Lane::new(DOUBLE_ACQUISITION, Kind::Band).short("二重"),
-            Lane::new(PODS[0], Kind::Actor).tone(1),
-            Lane::new(PODS[1], Kind::Actor).tone(2),
-            Lane::new(LEASE, Kind::Service),
-            Lane::new(STOCK, Kind::Store),
+            Lane::new(DOUBLE_ACQUISITION, LaneKind::Band).short("二重"),
+            Lane::new(PODS[0], LaneKind::Actor).tone(1),
+            Lane::new(PODS[1], LaneKind::Actor).tone(2),
+            Lane::new(LEASE, LaneKind::Service),
+            Lane::new(STOCK, LaneKind::Store),
         ];
         let mut pen = Pen::new(self.title, lanes);
 
@@ -35,8 +35,8 @@ impl Scenario {
             let (stock, _) = observed.row;
             // 最初の出来事の前に、初期状態の手を置く。
             if pen.number() == 0 {
-                pen.look(LEASE, State::idle("(空き)"));
-                pen.look(STOCK, State::idle(&stock.to_string()));
+                pen.set_state(LEASE, State::idle("(空き)"));
+                pen.set_state(STOCK, State::idle(&stock.to_string()));
                 pen.end(0);
             }
             tell(&mut pen, event);
@@ -108,19 +108,19 @@ fn show(pen: &mut Pen, observed: &Observation, state: &RunState) {
         if state.paused == Some(pod) {
             look = look.stopped(Some(Stop::Paused));
         }
-        pen.look(who, look);
+        pen.set_state(who, look);
     }
 
     // 2 つの Pod がどちらもリーダーのつもりなら、二重取得である。
-    pen.look(
+    pen.set_state(
         DOUBLE_ACQUISITION,
         if state.leads == [true; 2] { State::solid("") } else { State::default() },
     );
-    pen.look(LEASE, holder.map_or(State::idle("(なし)"), |it| State::solid(it).by(it)));
+    pen.set_state(LEASE, holder.map_or(State::idle("(なし)"), |it| State::solid(it).by(it)));
     // トークンの 0 は、まだ誰も登録していないことを表す。
     let (stock, epoch) = observed.row;
     let note = if epoch == 0 { String::new() } else { format!("エポック {epoch}") };
-    pen.look(STOCK, State { note, ..State::idle(&stock.to_string()) });
+    pen.set_state(STOCK, State { note, ..State::idle(&stock.to_string()) });
 }
 
 /// 出来事を順にたどって分かること。

@@ -23,7 +23,7 @@ const STOCK: &str = "
 type Session = Box<dyn FnMut(&str) -> Result<String>>;
 
 /// 接続の名前、送った文、応答。
-type Step = [String; 3];
+type Exchange = [String; 3];
 
 /// サーバーと、記録する表の行。
 struct Recorder {
@@ -42,7 +42,7 @@ impl Recorder {
 
     /// `schema` でテーブルを作り直してから、`script` を実行する。
     /// `expected` は、最後の文が返すべき値である。違っても失敗にはせず、応答に正誤の印をつける。
-    fn play(&self, schema: &str, script: &str, expected: Option<&str>) -> Result<Vec<Step>> {
+    fn play(&self, schema: &str, script: &str, expected: Option<&str>) -> Result<Vec<Exchange>> {
         let mut setup = (self.connect)(&self.sandbox)?;
         for sql in schema.split_terminator(';') {
             let response = setup(sql.trim())?;
@@ -60,7 +60,7 @@ impl Recorder {
     }
 
     /// `script` に現れる接続をすべて開いてから、文を上から順に送る。
-    fn run_script(&self, script: &str) -> Result<Vec<Step>> {
+    fn run_script(&self, script: &str) -> Result<Vec<Exchange>> {
         let mut lines = Vec::new();
         for line in script.lines().map(str::trim).filter(|it| !it.is_empty()) {
             lines.push(line.split_once(' ').with_context(|| format!("接続の名前がない: {line}"))?);

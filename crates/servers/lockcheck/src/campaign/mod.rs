@@ -122,7 +122,7 @@ fn survey(mut trial: Trial, check: &Check) -> Result<Subject> {
 
 /// サーバーが終了していたなら、それが本当の理由である。
 fn blame(trial: &Trial, error: Error) -> Error {
-    trial.server.glance().and(trial.setup.server.check()).err().unwrap_or(error)
+    trial.server.try_check().and(trial.setup.server.check()).err().unwrap_or(error)
 }
 
 impl<'a> Campaign<'a> {
@@ -342,7 +342,7 @@ impl<'a> Campaign<'a> {
             }
             // 下調べでは起動できたので、早く終了したのは、
             // 混んだマシンで接続がタイムアウトしたからだろう。
-            Err(Stop::Failed(Error::ExitedEarly(_))) if trial.server.glance().is_ok() => {
+            Err(Stop::Failed(Error::ExitedEarly(_))) if trial.server.try_check().is_ok() => {
                 trial.run.ending = Ending::Aborted;
             }
             Err(Stop::Aborted) => trial.run.ending = Ending::Aborted,

@@ -10,11 +10,11 @@ use report_card::protocol::{Kind, Op};
 
 use super::{TRY, waiting};
 use crate::case::Sequel::{self, *};
-use crate::trial::{DELIVERY, Step, Trial};
+use crate::trial::{DELIVERY, Trial, TrialResult};
 
 impl Trial<'_> {
     /// 故障が続いている A から B がロックを奪い、A を戻して、古い持ち主にできることをすべてさせる。
-    pub(crate) fn contest(&mut self, sequel: Sequel) -> Step {
+    pub(crate) fn contest(&mut self, sequel: Sequel) -> TrialResult {
         let is_taken = self.take_over(sequel)?;
         if is_taken {
             self.act_as_successor(sequel)?;
@@ -30,7 +30,7 @@ impl Trial<'_> {
     }
 
     /// 書き込みを拒否されたままの A に、延長、解放、取得の順にさせる。
-    fn act_while_rejected(&mut self) -> Step {
+    fn act_while_rejected(&mut self) -> TrialResult {
         let grants = self.caller(A).grants;
         let renewal = (grants > 0 && self.supports(Op::Renew)).then_some(Op::Renew);
         for op in renewal.into_iter().chain(repeat_n(Op::Release, grants)).chain([TRY]) {
@@ -45,7 +45,7 @@ impl Trial<'_> {
     }
 
     /// B に取得を試させ、奪えたかを返す。空くはずのロックなら、空くまで試す。
-    fn take_over(&mut self, sequel: Sequel) -> Step<bool> {
+    fn take_over(&mut self, sequel: Sequel) -> TrialResult<bool> {
         // 落ちた A のロックは、空くはずである。
         // 黙っただけなら、期限のないセッションは空かなくてよい。
         let must_lapse =
@@ -60,7 +60,7 @@ impl Trial<'_> {
     }
 
     /// B が新しい持ち主として働く。A には、故障が続いているうちに、失ったと気づく機会を与える。
-    fn act_as_successor(&mut self, sequel: Sequel) -> Step {
+    fn act_as_successor(&mut self, sequel: Sequel) -> TrialResult {
         let is_running = !self.is_paused(A);
         let can_check = self.is_idle_holder(A) && self.supports(Op::Check);
         if is_running && can_check && sequel == Check {
@@ -87,7 +87,7 @@ impl Trial<'_> {
 
     /// A の故障を直し、持っているつもりのまま、すべての操作をさせる。
     /// `is_taken` は、故障の間に B がロックを奪えたかである。
-    pub(crate) fn act_as_stale_holder(&mut self, sequel: Sequel, is_taken: bool) -> Step {
+    pub(crate) fn act_as_stale_holder(&mut self, sequel: Sequel, is_taken: bool) -> TrialResult {
         let unsent = self.queue_first_op(sequel);
         self.heal(A)?;
         // 待つ取得は、B が解放するまで戻らない。
@@ -121,7 +121,7 @@ impl Trial<'_> {
     }
 
     /// 戻った A に、`first`、問い合わせ、延長、書き込みの順にさせる。
-    fn act_as_zombie(&mut self, first: Option<Op>, is_taken: bool) -> Step {
+    fn act_as_zombie(&mut self, first: Option<Op>, is_taken: bool) -> TrialResult {
         if let Some(op) = first {
             self.call(A, op)?;
         }
@@ -143,7 +143,7 @@ impl Trial<'_> {
     }
 
     /// ロックを奪われた A に、遅れて解放させる。`Orphan` では、その前に持ち主を B から C に替える。
-    fn retire_zombie(&mut self, sequel: Sequel, is_taken: bool) -> Step {
+    fn retire_zombie(&mut self, sequel: Sequel, is_taken: bool) -> TrialResult {
         if sequel == Orphan && self.holds(B) {
             self.inject_client_fault(B, Fault::Kill, None)?;
             self.obtain(C)?;
@@ -153,7 +153,7 @@ impl Trial<'_> {
     }
 
     /// 書いていなければ書く。1 回目は、切れていた接続のせいでエラーになることがある。
-    fn write_late(&mut self) -> Step {
+    fn write_late(&mut self) -> TrialResult {
         if self.caller(A).has_written || !self.holds(A) {
             return Ok(());
         }
@@ -166,7 +166,7 @@ impl Trial<'_> {
     }
 
     /// 今の持ち主のロックと書き込みが、残っているかを確かめる。
-    fn verify(&mut self, sequel: Sequel) -> Step {
+    fn verify(&mut self, sequel: Sequel) -> TrialResult {
         if self.holds(B) {
             // `act_as_successor` で遅らせた書き込みである。
             if sequel == Early {

@@ -13,7 +13,7 @@ use report_card::protocol::Op;
 
 use crate::case::Sequel::{self, *};
 use crate::case::{Case, Plot};
-use crate::trial::{DELIVERY, Step, Trial};
+use crate::trial::{DELIVERY, Trial, TrialResult};
 pub(crate) use moves::{TRY, waiting};
 
 /// `contend` で取得を繰り返す回数。トークンが、10 進数の 3 桁と、1 バイトを超える。
@@ -23,7 +23,7 @@ const MINUTE: u64 = 60_000_000;
 
 impl Trial<'_> {
     /// 準備、`case` の手順、全員の取得し直しの順に動かす。
-    pub(crate) fn play(&mut self, case: &Case) -> Step {
+    pub(crate) fn play(&mut self, case: &Case) -> TrialResult {
         self.targets.clear();
         self.begin(case.scenario, &case.name, &Client::ALL)?;
         // ふだんと違う TTL は、ライブラリが受け付けないこともある。
@@ -54,7 +54,7 @@ impl Trial<'_> {
     }
 
     /// A に、ひととおりの操作をさせる。
-    fn warm_up(&mut self) -> Step {
+    fn warm_up(&mut self) -> TrialResult {
         self.obtain(A)?;
         self.call(A, Op::Renew)?;
         self.update(A)?;
@@ -62,7 +62,7 @@ impl Trial<'_> {
     }
 
     /// `plot` の手順を動かす。
-    fn run_plot(&mut self, plot: Plot) -> Step {
+    fn run_plot(&mut self, plot: Plot) -> TrialResult {
         use Plot::*;
         match plot {
             Basic => self.basic(),
@@ -93,14 +93,14 @@ impl Trial<'_> {
     }
 
     /// A に取得して読ませてから、黙らせる。
-    fn strand_holder(&mut self) -> Step {
+    fn strand_holder(&mut self) -> TrialResult {
         self.obtain(A)?;
         self.read(A)?;
         self.silence()
     }
 
     /// 故障なしで、順に使う。
-    fn basic(&mut self) -> Step {
+    fn basic(&mut self) -> TrialResult {
         self.obtain(A)?;
         self.update(A)?;
         self.cycle(A)?;
@@ -134,7 +134,7 @@ impl Trial<'_> {
     }
 
     /// 3 つのクライアントが、送る順を替えながら、同時に取得する。
-    fn contend(&mut self) -> Step {
+    fn contend(&mut self) -> TrialResult {
         // 遅いロックでは、回数に届かなくても、TTL の 4 倍で打ち切る。
         let deadline = self.now() + 4 * self.ttl();
         let mut order = Client::ALL;
@@ -167,7 +167,7 @@ impl Trial<'_> {
     }
 
     /// B と C を、TTL より長く待たせる。順に取得させるのは、[`Trial::wind_down`] である。
-    fn queue(&mut self) -> Step {
+    fn queue(&mut self) -> TrialResult {
         self.obtain(A)?;
         // 待つ上限は、前の 2 人が終わるまで足りる長さにする。送る時刻をずらして、並ぶ順を決める。
         for client in [B, C] {
@@ -178,7 +178,7 @@ impl Trial<'_> {
     }
 
     /// A が長く持ち続けてから、ロックを奪われる。
-    fn outlast(&mut self) -> Step {
+    fn outlast(&mut self) -> TrialResult {
         self.obtain(A)?;
         let deadline = self.now() + self.long();
         // B に取得を試させながら持ち続ける。途中で奪われたら、そこでやめる。
@@ -193,7 +193,7 @@ impl Trial<'_> {
     }
 
     /// 故障のあとで取得し直した A が、もう一度持ち続ける。
-    fn linger(&mut self) -> Step {
+    fn linger(&mut self) -> TrialResult {
         self.wind_down()?;
         self.sleep(self.past_ttl())?;
         self.obtain(A)?;
@@ -202,7 +202,7 @@ impl Trial<'_> {
     }
 
     /// 持ち主の A に `fault` を起こす。`None` なら、延長をやめるだけにする。
-    fn hold(&mut self, fault: Option<Fault>, sequel: Sequel) -> Step {
+    fn hold(&mut self, fault: Option<Fault>, sequel: Sequel) -> TrialResult {
         self.obtain(A)?;
         self.read(A)?;
         self.stop_renewing(A)?;
@@ -219,7 +219,7 @@ impl Trial<'_> {
     }
 
     /// A の壁時計をずらす。`plot` が `Skew` なら取得の前に、`Jump` なら取得のあとにずらす。
-    fn shift(&mut self, plot: Plot) -> Step {
+    fn shift(&mut self, plot: Plot) -> TrialResult {
         if !self.reads_wall_clock()? {
             self.miss("アダプターが libc の時計を読まないので、ずらせない");
             return Ok(());
@@ -249,7 +249,7 @@ impl Trial<'_> {
     }
 
     /// A にひととおり操作させ、その間に壁時計を読んだかを返す。
-    fn reads_wall_clock(&mut self) -> Step<bool> {
+    fn reads_wall_clock(&mut self) -> TrialResult<bool> {
         // 起動するときに読んだ分は数えない。
         self.take_clock_read()?;
         self.obtain(A)?;
@@ -259,13 +259,13 @@ impl Trial<'_> {
     }
 
     /// 前に呼んでから、A が壁時計を読んだか。呼ぶたびに、読んだという印を消す。
-    fn take_clock_read(&self) -> Step<bool> {
+    fn take_clock_read(&self) -> TrialResult<bool> {
         let Some(clock) = &self.wall_clock else { return Ok(false) };
         Ok(clock.was_read()?)
     }
 
     /// A の失ったロックを、同じプロセスの B が取得する。
-    fn sibling(&mut self, sequel: Sequel) -> Step {
+    fn sibling(&mut self, sequel: Sequel) -> TrialResult {
         // B は A と一緒に故障を受けるので、別のプロセスの C に奪わせて、ロックを空ける。
         self.strand_holder()?;
         if !self.probe(C, 2 * self.lapse())? {
@@ -280,7 +280,7 @@ impl Trial<'_> {
     }
 
     /// A は `node` だけに、B はほかのノードだけに届く。空いている間と、A が持っている間に試す。
-    fn minority(&mut self, node: usize) -> Step {
+    fn minority(&mut self, node: usize) -> TrialResult {
         // 空いているロックを、少数派の A と、残りのノードに届く B に争わせる。
         let others: Vec<_> = (0..self.server.nodes().len()).filter(|it| *it != node).collect();
         self.cut_off(&others)?;
@@ -307,13 +307,13 @@ impl Trial<'_> {
     }
 
     /// A と `nodes` の間を切る。
-    fn cut_off(&mut self, nodes: &[usize]) -> Step {
+    fn cut_off(&mut self, nodes: &[usize]) -> TrialResult {
         nodes.iter().try_for_each(|&node| self.inject_client_fault(A, Cut, Some(node)))
     }
 
     /// サーバーに `fault` を起こす。
     /// `while_held` なら A が持っている間に、そうでなければ解放したあとに起こす。
-    fn outage(&mut self, fault: Fault, node: Option<usize>, while_held: bool) -> Step {
+    fn outage(&mut self, fault: Fault, node: Option<usize>, while_held: bool) -> TrialResult {
         // レプリケーションを止め、これからの取得をレプリカに届かなくする。
         if let Some(pair) = &self.server.pair {
             pair.link.cut();
@@ -354,7 +354,7 @@ impl Trial<'_> {
     }
 
     /// 資源は、再起動のあとも、古い持ち主を拒否しなければならない。
-    fn write_after_restart(&mut self) -> Step {
+    fn write_after_restart(&mut self) -> TrialResult {
         self.wind_down()?;
         self.strand_holder()?;
         if self.probe(B, self.lapse())? {

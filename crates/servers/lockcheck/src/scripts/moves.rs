@@ -6,7 +6,7 @@ use report_card::Client::{self, A, B, C};
 use report_card::Fault;
 use report_card::protocol::{Answer, Capability, Kind, Op};
 
-use crate::trial::{Step, Stop, Trial};
+use crate::trial::{Stop, Trial, TrialResult};
 
 /// 待たない取得。
 pub(crate) const TRY: Op = Op::Acquire { wait_ms: 0 };
@@ -67,22 +67,22 @@ impl Trial<'_> {
     }
 
     /// `is_done` が成り立つまで待つ。いつまでも成り立たなければ、実行をやめる。
-    fn insist_on(&mut self, is_done: impl Fn(&Trial) -> bool) -> Step {
+    fn insist_on(&mut self, is_done: impl Fn(&Trial) -> bool) -> TrialResult {
         if self.wait(self.longest_wait(), is_done)? { Ok(()) } else { Err(Stop::Aborted) }
     }
 
     /// `client` の操作が終わるまで待つ。
-    pub(crate) fn settle(&mut self, client: Client) -> Step {
+    pub(crate) fn settle(&mut self, client: Client) -> TrialResult {
         self.insist_on(|trial| trial.is_idle(client))
     }
 
     /// `client` の操作が終わるのを、`longest` まで待ち、終わったかを返す。
-    pub(crate) fn await_reply(&mut self, client: Client, longest: u64) -> Step<bool> {
+    pub(crate) fn await_reply(&mut self, client: Client, longest: u64) -> TrialResult<bool> {
         self.wait(longest, |trial| trial.is_idle(client))
     }
 
     /// `op` を送り、応答を待つ。宣言にない操作は送らない。
-    pub(crate) fn call(&mut self, client: Client, op: Op) -> Step {
+    pub(crate) fn call(&mut self, client: Client, op: Op) -> TrialResult {
         if self.supports(op) {
             self.settle(client)?;
             self.send(client, op);
@@ -104,7 +104,7 @@ impl Trial<'_> {
     /// `duration` の間、少なくとも 1 回は取得を試し、持っているかを返す。成功すれば、持ち続ける。
     ///
     /// `duration` が 0 なら、1 回だけ試す。すでに持っていれば、何も送らない。
-    pub(crate) fn probe(&mut self, client: Client, duration: u64) -> Step<bool> {
+    pub(crate) fn probe(&mut self, client: Client, duration: u64) -> TrialResult<bool> {
         if self.seeks(client) {
             self.pursue(client, duration)?;
         }
@@ -112,7 +112,7 @@ impl Trial<'_> {
     }
 
     /// 取得できるまで試し、持ち続ける。いつまでも取得できなければ、実行をやめる。
-    pub(crate) fn obtain(&mut self, client: Client) -> Step {
+    pub(crate) fn obtain(&mut self, client: Client) -> TrialResult {
         // 縮めた実行で省いた取得は、失敗には数えない。
         if !self.seeks(client) {
             return Ok(());
@@ -133,7 +133,7 @@ impl Trial<'_> {
     /// [`Trial::probe`] と [`Trial::obtain`] の、取得の繰り返し。
     ///
     /// 呼び出す側が全体を 1 手と数えるので、個々の取得は、手に数えない `transmit` で送る。
-    fn pursue(&mut self, client: Client, duration: u64) -> Step {
+    fn pursue(&mut self, client: Client, duration: u64) -> TrialResult {
         // 起動にかかる時間は、`duration` に含めない。
         self.start(&[client])?;
         let ttl = self.ttl();
@@ -169,13 +169,13 @@ impl Trial<'_> {
     }
 
     /// 延長を送るのをやめる。
-    pub(crate) fn stop_renewing(&mut self, client: Client) -> Step {
+    pub(crate) fn stop_renewing(&mut self, client: Client) -> TrialResult {
         self.caller_mut(client).renews_at = None;
         self.settle(client)
     }
 
     /// A の延長をやめさせ、ロックを奪える故障を起こす。動いたまま奪われる故障があれば、それを選ぶ。
-    pub(crate) fn silence(&mut self) -> Step {
+    pub(crate) fn silence(&mut self) -> TrialResult {
         let fault = if self.server.nodes().is_empty() {
             // 接続するノードがなければ、通信には故障を起こせない。
             Fault::Pause
@@ -190,7 +190,7 @@ impl Trial<'_> {
     }
 
     /// 取得した回数だけ解放する。エラーになっても、やり直さない。
-    pub(crate) fn release(&mut self, client: Client) -> Step {
+    pub(crate) fn release(&mut self, client: Client) -> TrialResult {
         for _ in 0..self.caller(client).grants {
             self.call(client, Op::Release)?;
         }
@@ -198,7 +198,7 @@ impl Trial<'_> {
     }
 
     /// 持っているつもりなら、資源を読む。
-    pub(crate) fn read(&mut self, client: Client) -> Step {
+    pub(crate) fn read(&mut self, client: Client) -> TrialResult {
         if self.holds(client) { self.call(client, Op::Read) } else { Ok(()) }
     }
 
@@ -211,18 +211,18 @@ impl Trial<'_> {
     }
 
     /// 読んだ値があれば、資源に書く。
-    pub(crate) fn write(&mut self, client: Client) -> Step {
+    pub(crate) fn write(&mut self, client: Client) -> TrialResult {
         self.writing(client).map_or(Ok(()), |op| self.call(client, op))
     }
 
     /// 読んで、書く。
-    pub(crate) fn update(&mut self, client: Client) -> Step {
+    pub(crate) fn update(&mut self, client: Client) -> TrialResult {
         self.read(client)?;
         self.write(client)
     }
 
     /// 取得し、読み書きして、解放する。
-    pub(crate) fn cycle(&mut self, client: Client) -> Step {
+    pub(crate) fn cycle(&mut self, client: Client) -> TrialResult {
         self.obtain(client)?;
         self.update(client)?;
         self.release(client)
@@ -234,7 +234,7 @@ impl Trial<'_> {
     }
 
     /// `lost` を宣言したロックなら、A の通知を待つ。
-    pub(crate) fn await_notice(&mut self) -> Step {
+    pub(crate) fn await_notice(&mut self) -> TrialResult {
         if self.can(Capability::Lost) {
             // 期限まで気づかないロックもあるので、TTL にその半分の余裕を足す。
             self.wait(self.ttl() * 3 / 2, |trial| trial.has_noticed(A))?;
@@ -249,7 +249,7 @@ impl Trial<'_> {
 
     /// 故障を直し、全員に解放させる。
     /// 待っていたクライアントが取得したら、ほかが割り込めないことも試す。
-    pub(crate) fn wind_down(&mut self) -> Step {
+    pub(crate) fn wind_down(&mut self) -> TrialResult {
         self.heal_all()?;
         // 1 周ごとに、解放か、応答待ちの操作が片づく。新しい取得を送るのは割り込みだけなので、
         // その回数を限れば、ループは終わる。
@@ -270,7 +270,7 @@ impl Trial<'_> {
 
     /// 応答待ちの操作があれば、どれかが終わるまで待つ。
     /// 待っていたクライアントが取得していたら、手の空いていたクライアントを、割り込む役として返す。
-    fn await_handover(&mut self) -> Step<Option<Client>> {
+    fn await_handover(&mut self) -> TrialResult<Option<Client>> {
         // 割り込ませる役は、故障を受けることの少ない C から選ぶ。
         let (idle, busy): (Vec<Client>, Vec<_>) =
             [C, B, A].into_iter().partition(|&it| self.is_idle(it));
@@ -283,7 +283,7 @@ impl Trial<'_> {
     }
 
     /// 取得されたばかりのロックに、`rival` を割り込ませる。
-    fn cut_in(&mut self, rival: Client) -> Step {
+    fn cut_in(&mut self, rival: Client) -> TrialResult {
         // リースの最初の期限をまたぐように、TTL より長く試す。
         self.probe(rival, self.ttl() * 5 / 4).map(drop)
     }

@@ -10,7 +10,7 @@ use report_card::protocol::{Capability, Kind, Op};
 
 use super::{TRY, waiting};
 use crate::case::{Sequel, Strike, Sweep};
-use crate::trial::{DELIVERY, Step, Trial};
+use crate::trial::{DELIVERY, Trial, TrialResult};
 use crate::wire;
 
 /// 終わりのないリクエストの列(ポーリングやハートビート)のうち、狙う数の上限。
@@ -27,7 +27,7 @@ impl Trial<'_> {
     /// A に操作をさせ、狙ったリクエストに故障を起こしてから、ロックを奪い合わせる。
     ///
     /// 故障を起こさないか、起こせなかった実行なら、届いたリクエストを `targets` に残す。
-    pub(crate) fn sweep(&mut self, sweep: Sweep) -> Step {
+    pub(crate) fn sweep(&mut self, sweep: Sweep) -> TrialResult {
         let waiting_id = self.prepare()?;
         self.arm(sweep);
         // `Abandon` がキャンセルする操作の ID。
@@ -65,7 +65,7 @@ impl Trial<'_> {
     }
 
     /// 操作の前の持ち主に、ロックを取得させる。
-    fn seat_holder(&mut self) -> Step {
+    fn seat_holder(&mut self) -> TrialResult {
         match self.scenario() {
             // 空いたロックの取得なので、持ち主はいない。
             Try => Ok(()),
@@ -78,7 +78,7 @@ impl Trial<'_> {
     }
 
     /// 操作の直前の状態を作る。A の待機が狙う操作になる `Wake` では、その ID を返す。
-    fn prepare(&mut self) -> Step<Option<u64>> {
+    fn prepare(&mut self) -> TrialResult<Option<u64>> {
         self.seat_holder()?;
         let ttl = self.ttl();
         match self.scenario() {
@@ -123,7 +123,7 @@ impl Trial<'_> {
 
     /// 待っている A をポーリングの合間で一瞬止め、その間に C に解放させる。
     /// A の次のリクエストは、成功する取得のものになる。
-    fn free_between_polls(&mut self) -> Step {
+    fn free_between_polls(&mut self) -> TrialResult {
         // 切れ目なく送るクライアントもあるので、合間を探す回数は限る。
         for _ in 0..10 {
             let before = self.proxy(A).requests();
@@ -178,7 +178,7 @@ impl Trial<'_> {
     }
 
     /// 操作がリクエストを送り終えるか、`is_enough` が成り立つまで待つ。
-    fn observe(&mut self, is_enough: impl Fn(&Trial) -> bool) -> Step {
+    fn observe(&mut self, is_enough: impl Fn(&Trial) -> bool) -> TrialResult {
         if self.is_background() {
             // 延長の時機はライブラリが決めるので、1 回は送るはずの TTL の間、待つ。
             return self.wait(self.ttl(), is_enough).map(drop);
@@ -191,7 +191,7 @@ impl Trial<'_> {
     }
 
     /// 故障を起こさずに、操作の送るリクエストを `targets` に集める。
-    fn collect_targets(&mut self, stumble: usize) -> Step {
+    fn collect_targets(&mut self, stumble: usize) -> TrialResult {
         self.observe(|_| false)?;
         let scenario = self.scenario();
         // `Wake` では、遅れ(`late`)を宣言したロックを、ポーリングするものとみなす。
@@ -208,7 +208,7 @@ impl Trial<'_> {
     }
 
     /// 前の持ち主の C に、ロックを手放させる。待っている A がいれば、先に取得する機会を与える。
-    fn vacate(&mut self) -> Step {
+    fn vacate(&mut self) -> TrialResult {
         // `Takeover` の C には故障を起こしてあるので、解放させられない。
         if self.scenario() == Takeover || !self.holds(C) {
             return Ok(());
@@ -221,7 +221,7 @@ impl Trial<'_> {
 
     /// リクエストを捕まえたところから、B がロックを奪いにくる直前まで。
     /// `cancellable` は、A に送った操作の ID である。
-    fn strike(&mut self, strike: Strike, cancellable: Option<u64>) -> Step {
+    fn strike(&mut self, strike: Strike, cancellable: Option<u64>) -> TrialResult {
         use crate::case::Nemesis::*;
 
         let ttl = self.ttl();
@@ -269,7 +269,7 @@ impl Trial<'_> {
     }
 
     /// 応答を最長で `delay` だけ遅らせて届け、A が受け取ったところで通信を止める。
-    fn reply_late(&mut self, delay: u64) -> Step {
+    fn reply_late(&mut self, delay: u64) -> TrialResult {
         self.wait(delay, is_done)?;
         self.heal(A)?;
         // 操作がまだ終わっていなければ、届くまでの時間に加えて、A が反応する時間も要る。
@@ -279,7 +279,7 @@ impl Trial<'_> {
     }
 
     /// ID が `cancellable` の操作を A にやめさせてから、止めてあったものを届ける。
-    fn abandon(&mut self, cancellable: Option<u64>) -> Step {
+    fn abandon(&mut self, cancellable: Option<u64>) -> TrialResult {
         // ライブラリが自分で送る延長には ID がないので、解放でやめさせる。
         self.send(A, cancellable.map_or(Op::Release, |of| Op::Cancel { of }));
         self.await_reply(A, self.ttl() / 8)?;
@@ -292,7 +292,7 @@ impl Trial<'_> {
     }
 
     /// 故障のたびに少しずつ漏れるもの(接続、スレッド、カウンター)を、尽きるまで溜める。
-    fn repeat(&mut self, strike: Strike) -> Step {
+    fn repeat(&mut self, strike: Strike) -> TrialResult {
         // 1 回に時間のかかるロックでも実行が長引かないように、時間でも打ち切る。
         // 自動の延長は、TTL の半分までの間隔で来るのを待つ。
         let deadline = self.now() + self.ttl() * if self.is_background() { 13 } else { 8 };
@@ -324,7 +324,7 @@ impl Trial<'_> {
     }
 
     /// 止めてあるリクエストを、A の次の取得と書き込みに追い越させてから届ける。
-    fn overtake(&mut self) -> Step {
+    fn overtake(&mut self) -> TrialResult {
         // A の操作が、止めたリクエストを残したまま終われば、A に取得し直させる。
         self.await_reply(A, self.ttl() / 8)?;
         self.vacate()?;

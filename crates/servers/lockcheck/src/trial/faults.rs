@@ -5,7 +5,7 @@ use report_card::Client::{self, A, B, C};
 use report_card::Fault::{self, *};
 use report_card::{Event, Operation, Sent};
 
-use super::{DELIVERY, Step, Stop, Trial};
+use super::{DELIVERY, Stop, Trial, TrialResult};
 use crate::wire;
 
 impl Trial<'_> {
@@ -89,7 +89,7 @@ impl Trial<'_> {
         client: Client,
         fault: Fault,
         node: Option<usize>,
-    ) -> Step {
+    ) -> TrialResult {
         if !self.should_run(client, fault) {
             return Ok(());
         }
@@ -149,7 +149,7 @@ impl Trial<'_> {
     }
 
     /// `client` の通信を戻し、止めてあったものを届けてから、再開させる。時計は戻さない。
-    pub(crate) fn heal(&mut self, client: Client) -> Step {
+    pub(crate) fn heal(&mut self, client: Client) -> TrialResult {
         // 図で、直した結果が直す手より前に来ないよう、時刻を先に読む。
         let now = self.now();
         self.proxy(client).heal();
@@ -166,7 +166,7 @@ impl Trial<'_> {
     }
 
     /// すべての故障を直す。
-    pub(crate) fn heal_all(&mut self) -> Step {
+    pub(crate) fn heal_all(&mut self) -> TrialResult {
         for client in Client::ALL {
             self.heal(client)?;
         }
@@ -187,7 +187,11 @@ impl Trial<'_> {
 
     /// サーバーに故障を起こし、接続を受け付けるまで待つ。
     /// `node` が `None` なら、すべてのノードに起こす。サーバーを落とせなければ、`false` を返す。
-    pub(crate) fn inject_server_fault(&mut self, fault: Fault, node: Option<usize>) -> Step<bool> {
+    pub(crate) fn inject_server_fault(
+        &mut self,
+        fault: Fault,
+        node: Option<usize>,
+    ) -> TrialResult<bool> {
         // 手はクライアントごとに数えるので、サーバーの故障は A の手として扱う。
         if !self.should_run(A, fault) {
             return Ok(true);

@@ -77,7 +77,7 @@ impl<E: Into<Error>> From<E> for Stop {
 }
 
 /// 手順の 1 歩。
-pub(crate) type Step<T = ()> = std::result::Result<T, Stop>;
+pub(crate) type TrialResult<T = ()> = std::result::Result<T, Stop>;
 
 /// 1 組のクライアントと、その実行の途中の状態。配列は、A、B、C の順に並ぶ。
 pub(crate) struct Trial<'a> {
@@ -156,7 +156,12 @@ impl<'a> Trial<'a> {
     }
 
     /// `clients` を起動し、新しい履歴を始める。
-    pub(crate) fn begin(&mut self, scenario: Scenario, case: &str, clients: &[Client]) -> Step {
+    pub(crate) fn begin(
+        &mut self,
+        scenario: Scenario,
+        case: &str,
+        clients: &[Client],
+    ) -> TrialResult {
         // 縮めた実行の期限には、起動にかかる時間を含めない。
         let limit = self.step_log.limit.take();
         // 起動の仕方は筋書きで変わるので、起動の前に筋書きを替える。
@@ -294,7 +299,11 @@ impl<'a> Trial<'a> {
 
     /// `is_done` が成り立つまで、`longest` を上限に待ち、成り立ったかを返す。
     /// その間に起きたことを記録する。
-    pub(crate) fn wait(&mut self, longest: u64, is_done: impl Fn(&Trial) -> bool) -> Step<bool> {
+    pub(crate) fn wait(
+        &mut self,
+        longest: u64,
+        is_done: impl Fn(&Trial) -> bool,
+    ) -> TrialResult<bool> {
         let mut deadline = self.now().saturating_add(longest);
         while !is_done(self) {
             let before = self.now();
@@ -323,7 +332,7 @@ impl<'a> Trial<'a> {
     }
 
     /// `duration` だけ待つ。その間に起きたことも記録する。
-    pub(crate) fn sleep(&mut self, duration: u64) -> Step {
+    pub(crate) fn sleep(&mut self, duration: u64) -> TrialResult {
         self.wait(duration, |_| false).map(drop)
     }
 
@@ -342,7 +351,7 @@ impl<'a> Trial<'a> {
 
     /// 中断されたか、違反が確定したか、縮めた実行の期限を過ぎていれば、実行をやめる。
     /// 途中で判定するのは、壊れたロックを上限まで待ち続けないためである。
-    fn stop_if_over(&mut self) -> Step {
+    fn stop_if_over(&mut self) -> TrialResult {
         if self.setup.is_interrupted() {
             return Err(sandbox::Error::Interrupted.into());
         }
@@ -366,7 +375,7 @@ impl<'a> Trial<'a> {
     }
 
     /// アダプターの書いた 1 行を、履歴に記録する。
-    fn receive(&mut self, Message { serial, at, line }: Message) -> Step {
+    fn receive(&mut self, Message { serial, at, line }: Message) -> TrialResult {
         let at = self.stamp(at);
         // 行を書いたプロセスを探す。落としたプロセスの行は、どれにも当たらないので捨てる。
         let writer = Client::ALL

@@ -6,14 +6,14 @@ use std::sync::atomic::Ordering::SeqCst;
 use report_card::Client::{self, A};
 use report_card::{Event, Scenario};
 
-use super::{Caller, Step, TICK, Trial};
+use super::{Caller, TICK, Trial, TrialResult};
 use crate::adapter::Adapter;
 use crate::clock::WallClock;
 use crate::error::{Error, Result};
 
 impl Trial<'_> {
     /// `clients` のうち動いていないものを起動し、ready を書くまで待つ。
-    pub(crate) fn start(&mut self, clients: &[Client]) -> Step {
+    pub(crate) fn start(&mut self, clients: &[Client]) -> TrialResult {
         let absent = clients.iter().filter(|it| !self.is_alive(**it)).count();
         if absent == 0 {
             return Ok(());
@@ -33,7 +33,7 @@ impl Trial<'_> {
     }
 
     /// [`Trial::start`] の、順番が来てからの処理。
-    fn launch(&mut self, clients: &[Client]) -> Step {
+    fn launch(&mut self, clients: &[Client]) -> TrialResult {
         for &client in clients {
             if !self.is_alive(client) {
                 self.spawn(self.host(client))?;
@@ -86,8 +86,8 @@ impl Trial<'_> {
     }
 
     /// 自分で終了したアダプターがあれば、記録する。
-    pub(crate) fn inspect(&mut self) -> Step {
-        self.server.glance()?;
+    pub(crate) fn inspect(&mut self) -> TrialResult {
+        self.server.try_check()?;
         for host in Client::ALL {
             let now = self.now();
             let Some(adapter) = &mut self.adapters[host as usize] else { continue };
@@ -101,7 +101,7 @@ impl Trial<'_> {
     }
 
     /// 終了した `host` の出力を読み終えてから、その終了を記録する。
-    fn record_exit(&mut self, host: Client) -> Step {
+    fn record_exit(&mut self, host: Client) -> TrialResult {
         if let Some(adapter) = &mut self.adapters[host as usize] {
             adapter.finish_reading();
         }

@@ -4,7 +4,7 @@
 //! そこで結果は数だけの [`Report`] にし、HTML はページの側で `verdict.rs` が作る。
 
 use serde::{Deserialize, Serialize};
-use track::engine::{Input, Instance, Output, Story, Subject};
+use track::engine::{Input, Instance, Output, Subject, Trace};
 use track::judge::{STEPS, Step};
 use track::{Call, Program, Reply, Request, Role, Token};
 
@@ -71,17 +71,17 @@ impl Entry {
 pub fn judge(task: Task, open: &dyn Fn() -> Box<dyn Store>) -> String {
     let report = match task.step.check(&WithStore { task, open }) {
         Ok(coverage) => Report::Passed(coverage.sequences, coverage.runs + coverage.walks),
-        Err(verdict) => record(&verdict.story, open()),
+        Err(verdict) => record(&verdict.trace, open()),
     };
     // 数だけなので、JSON にするのに失敗することはない。
     serde_json::to_string(&report).unwrap_or_default()
 }
 
-/// 不合格の `story` の呼び出しを `store` で繰り返し、変数の移り変わりも控える。
-fn record(story: &Story, mut store: Box<dyn Store>) -> Report {
+/// 不合格の `trace` の呼び出しを `store` で繰り返し、変数の移り変わりも控える。
+fn record(trace: &Trace, mut store: Box<dyn Store>) -> Report {
     let initial = store.stock();
     let mut entries = Vec::new();
-    for (_, request) in arrivals(story) {
+    for (_, request) in arrivals(trace) {
         let (token, value) = (request.token().unwrap_or_default(), request.value());
         let result = match value {
             Some(value) => store.write(token, value).then_some(value),
@@ -93,9 +93,9 @@ fn record(story: &Story, mut store: Box<dyn Store>) -> Report {
 }
 
 /// 読者の関数に届いたリクエストと、その出来事の添字。
-pub(super) fn arrivals(story: &Story) -> Vec<(usize, Request)> {
+pub(super) fn arrivals(trace: &Trace) -> Vec<(usize, Request)> {
     let mut arrivals = Vec::new();
-    for (index, event) in story.events.iter().enumerate() {
+    for (index, event) in trace.events.iter().enumerate() {
         if let Some(exchange) = event.exchange()
             && let Call::Ask(request) = exchange.call
             && matches!(request, Request::Register { .. } | Request::Write { .. })

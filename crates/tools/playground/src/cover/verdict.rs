@@ -5,7 +5,7 @@
 use std::vec;
 
 use serde::Serialize;
-use track::engine::{Finding, Harm, Story, What};
+use track::engine::{EventKind, Finding, Harm, Trace};
 use track::judge::Pace;
 use track::{Call, Disk, INITIAL_STOCK, Reply, Request, Token};
 use track_chart::{Tokens, View, draw};
@@ -47,15 +47,15 @@ pub fn verdict(task: Task, report: &str) -> Result<Judgement, Error> {
 
 /// 合格の結果。判定に通った関数は、事故の場面で解答のストアと同じ応答を返している。
 fn success(task: Task, sequences: usize, runs: usize) -> Judgement {
-    let story = task.step.accident(task.program, Pace::Virtual).story;
+    let trace = task.step.accident(task.program, Pace::Virtual).trace;
     Judgement {
         passed: true,
-        sentence: recovery(&story.events),
+        sentence: recovery(&trace.events),
         detail: format!(
             "<p>判定は、このコードで、呼び出しの並べ方を {sequences} 通りと、\
              A や B を止めたり書き込みを捨てたりする実行を {runs} 通り試した。</p>"
         ),
-        figure: figure(&story),
+        figure: figure(&trace),
     }
 }
 
@@ -74,7 +74,7 @@ fn failure(task: Task, entries: &[Entry]) -> Judgement {
         };
         let should_accept = !matches!(model.handle(entry.request()), Reply::Stale { .. });
         if entry.result.is_some() != should_accept {
-            let drawn = reenact(task, entries, index).map(|story| figure(&story));
+            let drawn = reenact(task, entries, index).map(|trace| figure(&trace));
             return failed(wrong_answer(entry, last_accepted), drawn.unwrap_or_default());
         }
         if let Some(sentence) = wrong_stock(entry, stock) {
@@ -157,33 +157,33 @@ fn listing(entries: &[Entry]) -> String {
 
 /// ステップの事故を `entries` の応答で再現し、更新が消えるか、`wrong` 番目で誤るところまでを返す。
 /// ストアだけを試した列のように、事故のものでない `entries` には `None` を返す。
-fn reenact(task: Task, entries: &[Entry], wrong: usize) -> Option<Story> {
+fn reenact(task: Task, entries: &[Entry], wrong: usize) -> Option<Trace> {
     let open = || -> Box<dyn Store> {
         Box::new(Replay { rest: Vec::from(entries).into_iter(), stock: INITIAL_STOCK })
     };
-    let mut story = task.step.accident(&WithStore { task, open: &open }, Pace::Virtual).story;
-    let arrivals = arrivals(&story);
+    let mut trace = task.step.accident(&WithStore { task, open: &open }, Pace::Virtual).trace;
+    let arrivals = arrivals(&trace);
     for (&(index, request), entry) in arrivals.iter().zip(entries) {
         if request != entry.request() {
             return None;
         }
         // トークンを覚えなかった読み取りを、登録として描かない。
         let is_plain_read = entry.value.is_none() && entry.max != Some(entry.token);
-        if is_plain_read && let What::Exchanged(exchange) = &mut story.events[index].what {
+        if is_plain_read && let EventKind::Exchanged(exchange) = &mut trace.events[index].what {
             exchange.call = Call::Ask(Request::Read);
         }
     }
     let (mistake, _) = *arrivals.get(wrong)?;
     // 控えが尽きたあとの出来事は、読者のコードが起こしたものではない。
     let (last, _) = *arrivals.get(entries.len() - 1)?;
-    let end = first_loss(&story).filter(|loss| *loss <= last).unwrap_or(mistake);
-    story.events.truncate(end + 1);
-    Some(story)
+    let end = first_loss(&trace).filter(|loss| *loss <= last).unwrap_or(mistake);
+    trace.events.truncate(end + 1);
+    Some(trace)
 }
 
 /// 初めて更新が消えた出来事の添字。
-fn first_loss(story: &Story) -> Option<usize> {
-    story.findings().into_iter().find_map(|(index, finding)| {
+fn first_loss(trace: &Trace) -> Option<usize> {
+    trace.findings().into_iter().find_map(|(index, finding)| {
         matches!(finding, Finding::Harm(Harm::LostUpdate { .. })).then_some(index)
     })
 }
@@ -214,10 +214,10 @@ impl Store for Replay {
     }
 }
 
-/// `story` の、横の図と縦の図。どちらを見せるかは、ページの幅で決まる。
-fn figure(story: &Story) -> String {
+/// `trace` の、横の図と縦の図。どちらを見せるかは、ページの幅で決まる。
+fn figure(trace: &Trace) -> String {
     // 読者のストアが最大のトークンを覚えているとは限らないので、それは描かない。
-    let timeline = draw(story, View { tokens: Tokens::Issued, ..View::PLAIN });
+    let timeline = draw(trace, View { tokens: Tokens::Issued, ..View::PLAIN });
     format!(
         "<figure><div class=\"tl-forms\"><div class=\"tl-scroll\">{}</div>{}</div></figure>",
         timeline.horizontal(),

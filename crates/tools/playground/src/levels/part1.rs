@@ -6,7 +6,7 @@ use track::{Program, Verb};
 use track_chart::{Tokens, View};
 
 use crate::level::Level;
-use crate::models::workers::{Fault, Goal, Line, Scene};
+use crate::models::workers::{Config, Fault, Goal, Line};
 
 // いくつものパズルが使う、目標の文と、それに当たる性質。
 pub(super) const OVERWRITE: &str = "新しい持ち主が書いた値を、古い持ち主の書き込みで上書きさせる。";
@@ -30,7 +30,7 @@ pub(super) const LOCK_ONLY: &[Line] =
     &[ACQUIRE, (Verb::Release, "処理を終えたら、ロックを解放する")];
 
 /// A と B が在庫を引き、どちらかを一度だけ止められる。ほかのパズルは、これとの違いだけを書く。
-pub(super) const UNFENCED_SCENE: Scene = Scene {
+pub(super) const UNFENCED_SCENE: Config = Config {
     program: &double_acquisition::PROGRAM,
     code: &[ACQUIRE, READ, WRITE, RELEASE],
     cast: "A と B は、ロックを取得し、在庫を読み、引いた数を書いて、解放する。\
@@ -49,7 +49,7 @@ pub(super) const UNFENCED_SCENE: Scene = Scene {
 };
 
 /// トークンを比べるストアと、拒否されたらやり直すワーカー。
-pub(super) const FENCED_SCENE: Scene = Scene {
+pub(super) const FENCED_SCENE: Config = Config {
     program: &fencing::PROGRAM,
     code: &[ACQUIRE_TOKEN, READ, WRITE_TOKEN, RELEASE, RETRY],
     cast: "A と B は、ロックを取得し、在庫を読み、引いた数を書いて、解放する。\
@@ -72,7 +72,7 @@ pub(super) const STUCK: Level = Level {
              この記録は時間がたっても消えないので、自動で取り戻すにはロックに期限が要る。",
     switches: &[],
     game: |_| {
-        let scene = Scene {
+        let scene = Config {
             program: &PLAIN,
             code: LOCK_ONLY,
             cast: "A と B は、ロックを取得し、処理を終えたら解放する。",
@@ -109,7 +109,7 @@ pub(super) const CHECK_THEN_WRITE: Level = Level {
              確認と書き込みが別の操作であるかぎり、この隙間はなくならない。",
     switches: &[],
     game: |_| {
-        let scene = Scene {
+        let scene = Config {
             program: &double_acquisition::CAREFUL,
             code: &[
                 ACQUIRE_DEADLINE,
@@ -137,6 +137,6 @@ pub(super) const LOST_UPDATE: Level = Level {
     switches: &[],
     game: |_| {
         let view = View { is_plain: true, ..FENCED_SCENE.view };
-        Scene { view, ..FENCED_SCENE }.game(&[UPDATED])
+        Config { view, ..FENCED_SCENE }.game(&[UPDATED])
     },
 };

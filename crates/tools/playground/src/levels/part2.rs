@@ -11,7 +11,7 @@ use super::part1::{
     RETRY, UNFENCED_SCENE, WRITE_TOKEN,
 };
 use crate::level::{Level, Switch};
-use crate::models::workers::{Fault, Goal, Scene};
+use crate::models::workers::{Config, Fault, Goal};
 
 /// サンドボックスでも使う目標。
 pub(super) const ONE_HOLDER: Goal = (Property::OneHolder, "保持は重ならない");
@@ -29,7 +29,7 @@ pub(super) const FORGETFUL: Level = Level {
              ストアは、値と最大のトークンをアトミックに永続化してから応答する。",
     switches: &[],
     game: |_| {
-        let scene = Scene {
+        let scene = Config {
             program: &FORGETFUL_PROGRAM,
             code: &[ACQUIRE_TOKEN, REGISTER, WRITE_TOKEN, RELEASE, RETRY],
             view: View { tokens: Tokens::Issued, ..UNFENCED_SCENE.view },
@@ -69,7 +69,7 @@ pub(super) const RELEASE_CHECK: Level = Level {
         ],
     }],
     game: |settings| {
-        let scene = Scene {
+        let scene = Config {
             program: &RELEASES[settings.index("release")],
             code: LOCK_ONLY,
             cast: "A、A'、B は、ロックを取得し、処理を終えたら解放する。\
@@ -100,7 +100,7 @@ pub(super) const MARGIN: Level = Level {
     game: |settings| {
         // 選択肢の番号が、そのままマージンの秒数になる。
         let margin = settings.index("margin");
-        let scene = Scene {
+        let scene = Config {
             // `WITH_MARGIN` は、マージンが `MARGIN_STEP` ミリ秒ずつ増える順に並ぶ。
             program: &WITH_MARGIN[margin * 1_000 / MARGIN_STEP as usize],
             code: &[

@@ -11,7 +11,7 @@ use track::{Program, Verb};
 use super::part1::{ACQUIRE, FENCED_SCENE, KEPT, READ, RELEASE, RETRY, UNFENCED_SCENE};
 use crate::game::{Game, Interactive, puzzle};
 use crate::level::{Level, Switch};
-use crate::models::workers::Scene;
+use crate::models::workers::Config;
 
 /// ストアを、楽観ロックの行に替えたプログラム。
 const OPTIMISTIC_PROGRAM: Program =
@@ -28,7 +28,7 @@ pub(super) const OPTIMISTIC: Level = Level {
              更新は消えないが、古い持ち主を締め出したければトークンも比べる。",
     switches: &[],
     game: |_| {
-        let scene = Scene {
+        let scene = Config {
             program: &OPTIMISTIC_PROGRAM,
             code: &[
                 ACQUIRE,

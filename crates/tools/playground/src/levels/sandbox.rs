@@ -14,7 +14,7 @@ use super::part2::ONE_HOLDER;
 use crate::game::Game;
 use crate::level::{Level, Settings, Switch};
 use crate::models::workers::Fault::{self, Crash, Hold, LoseReply, Pause, Redeliver, Restart};
-use crate::models::workers::{Line, Scene};
+use crate::models::workers::{Config, Line};
 
 const RENEW: Line = (Verb::Renew, "期限が近ければ、延長する");
 const SHIP: Line = (Verb::Ship, "書けたら、出荷する");
@@ -81,7 +81,7 @@ pub(super) const SANDBOX: Level = Level {
 fn game(settings: &Settings) -> Box<dyn Game> {
     let (program, code) = &STEPS[settings.index("step")];
     let verbs = &[Verb::Read, Verb::Write, Verb::Ship];
-    let scene = Scene {
+    let scene = Config {
         program,
         code,
         cast: "在庫は 100 個で、A は 3 個、B は 5 個の注文を処理する。",

@@ -7,13 +7,13 @@ use clocks::Case;
 use clocks::variants::{MARGIN_STEP, WITH_MARGIN};
 use snapshot_format::Provenance;
 use track::engine::Client::{A, B};
-use track::engine::{Delivery, Move, Run, Setup, What, seconds};
+use track::engine::{Delivery, EventKind, Move, Run, Setup, seconds};
 use track::{Ms, Order, Verb};
 use track_chart::{Tokens, View, draw};
 
 use super::picture::Frame;
 use super::picture::Side::{Above, Below};
-use super::{Knob, ONE, Slide, Slider, class, seconds_knob};
+use super::{Knob, ONE, Slider, SliderResult, class, seconds_knob};
 
 /// 1 箱の検品にかかる時間。つまみのどの位置でも、丸めで結末が変わらない細かさにする。
 const TICK: Ms = 50;
@@ -87,16 +87,16 @@ fn play(percent: u64, margin: u64) -> (Run<'static>, Ms) {
 }
 
 /// ドリフトとマージンを、[`Knob`] の値で受け取って実行し、図にする。
-fn slide_at([drift, margin]: [u64; 2]) -> Slide {
+fn slide_at([drift, margin]: [u64; 2]) -> SliderResult {
     let percent = drift / ONE;
     let (run, expiry) = play(percent, margin);
     // B は検品の途中なので、注文を終えているのは、解放した A だけである。
     // `play` が A の解放まで進めるので、その出来事は必ずある。
-    let finish = run.events().iter().find(|event| event.what == What::Finished);
+    let finish = run.events().iter().find(|event| event.what == EventKind::Finished);
     let stop = finish.map_or(0, |event| event.at);
 
     let view = View { tokens: Tokens::Hidden, in_millis: true, ..View::LOCK };
-    let mut timeline = draw(&run.story("ドリフトとマージン"), view);
+    let mut timeline = draw(&run.trace("ドリフトとマージン"), view);
     name_deadlines(&mut timeline, margin);
     let is_harmful = timeline.impact() == Some(Impact::Harm);
     let outcome = outcome(is_harmful, stop, expiry);
@@ -107,7 +107,7 @@ fn slide_at([drift, margin]: [u64; 2]) -> Slide {
     // A が先に解放すると失効は起きないので、来なかった期限として描く。
     let missed = (stop < expiry).then_some(expiry);
     let svg = FRAME.draw(&timeline, missed);
-    Slide { svg, words, class: class(is_harmful), outcome, note: formula(percent) }
+    SliderResult { svg, words, class: class(is_harmful), outcome, note: formula(percent) }
 }
 
 /// A の解放とリースの失効を、それぞれの時計が数えた長さで呼び直す。`margin` はミリ秒である。

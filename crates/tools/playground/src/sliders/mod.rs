@@ -10,7 +10,7 @@ mod picture;
 use std::ops::RangeInclusive;
 
 use chart::{Impact, mark_phrases};
-use snapshot_format::{Knob, Provenance, Slide};
+use snapshot_format::{Knob, Provenance, SliderResult};
 use track::engine::seconds;
 
 use crate::session::Error;
@@ -26,7 +26,7 @@ pub struct Slider {
     /// つまみ。要求には、この順に値を書く
     pub knobs: [Knob; 2],
     /// つまみの値で実行して、図にする
-    slide_at: fn([u64; 2]) -> Slide,
+    slide_at: fn([u64; 2]) -> SliderResult,
 }
 
 /// すべての図。本に出てくる順。
@@ -36,14 +36,14 @@ pub fn all() -> [Slider; 2] {
 }
 
 /// `名前 値 値` の形の要求に答える。
-pub(crate) fn slide(request: &str) -> Result<Slide, Error> {
+pub(crate) fn slide(request: &str) -> Result<SliderResult, Error> {
     let parts: Vec<_> = request.splitn(3, ' ').collect();
     let [id, first, second] = parts[..] else { return Err(Error::UnknownRequest) };
     let slider = all().into_iter().find(|it| it.id == id).ok_or(Error::UnknownRequest)?;
     let values = [read(&slider.knobs[0], first)?, read(&slider.knobs[1], second)?];
     let slide = (slider.slide_at)(values);
     // 結末は、スクリプトがただの文字として書き直す。折る位置も、文字で示す。
-    Ok(Slide { outcome: mark_phrases(&slide.outcome), ..slide })
+    Ok(SliderResult { outcome: mark_phrases(&slide.outcome), ..slide })
 }
 
 /// 単位 1 つ分の、[`Knob`] の値。

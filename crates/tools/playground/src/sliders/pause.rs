@@ -9,7 +9,7 @@ use track_chart::{Tokens, View, draw};
 
 use super::picture::Frame;
 use super::picture::Side::{Above, Below};
-use super::{ONE, Slide, Slider, class, seconds_knob};
+use super::{ONE, Slider, SliderResult, class, seconds_knob};
 
 /// この図の時刻は、秒で数える。
 const FRAME: Frame = Frame {
@@ -38,7 +38,7 @@ pub(super) fn slider() -> Slider {
 }
 
 /// リース期間と停止の長さを、ミリ秒で受け取って実行し、図にする。
-fn slide_at([ttl, pause]: [u64; 2]) -> Slide {
+fn slide_at([ttl, pause]: [u64; 2]) -> SliderResult {
     let setup = Setup { skips_polls: true, ..Setup::leasing(ttl) };
     let mut run = Run::new(&double_acquisition::PROGRAM, setup, &[]);
 
@@ -59,7 +59,7 @@ fn slide_at([ttl, pause]: [u64; 2]) -> Slide {
     run.settle();
 
     let view = View { tokens: Tokens::Hidden, shows_refusals: true, ..View::STOCK };
-    let timeline = draw(&run.story("リース期間と停止の長さ"), view);
+    let timeline = draw(&run.trace("リース期間と停止の長さ"), view);
     let is_harmful = timeline.impact() == Some(Impact::Harm);
     let outcome = if is_harmful {
         format!("消失: {}", timeline.outcome)
@@ -68,7 +68,7 @@ fn slide_at([ttl, pause]: [u64; 2]) -> Slide {
     };
     // A のリースが失効しなかったときは、来なかった期限を、秒に直して描く。
     let missed = if has_expired { None } else { Some(ttl / ONE) };
-    Slide {
+    SliderResult {
         svg: FRAME.draw(&timeline, missed),
         words: FRAME.words(&timeline),
         class: class(is_harmful),

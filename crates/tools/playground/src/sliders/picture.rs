@@ -3,7 +3,7 @@
 //! 本の時系列の図は、手の数と実行の長さで大きさも目盛りも変わるので、つまみを動かすと跳ねる。
 //! ここでは同じ [`Layout`] を、値によらない座標に置く。言葉も、帯の上か下の決まった側に書く。
 
-use chart::{Badge, Kind, Layout, Point, Shape, Span, Timeline};
+use chart::{LaneKind, Layout, PlacedEffect, PlacedMark, Shape, Span, Timeline};
 use track::engine::seconds;
 
 /// 図の幅。幅 360 px の画面の本文と同じである。単位は SVG の座標(以下同じ)。
@@ -74,7 +74,7 @@ impl Frame {
 
     /// 印を描いた手を述べる文。
     pub(super) fn words(&self, timeline: &Timeline) -> Vec<String> {
-        let is_drawn = |step: &&chart::Step| {
+        let is_drawn = |step: &&chart::TimelineStep| {
             step.marks.iter().any(|mark| self.side(&mark.lane, &mark.label).is_some())
         };
         let steps = timeline.steps.iter().filter(is_drawn);
@@ -115,7 +115,7 @@ impl Picture<'_> {
         }
         for (number, lane) in self.layout.lanes.iter().enumerate() {
             // 二重取得の帯は、自分の線を持たない。
-            if lane.kind != Kind::Band {
+            if lane.kind != LaneKind::Band {
                 drawn += &path("tl-lane", &format!("M{LEFT} {}H{RIGHT}", self.y(number)));
                 drawn += &text("tl-name", LEFT - 11, self.y(number) + BASELINE, &lane.name);
             }
@@ -142,14 +142,15 @@ impl Picture<'_> {
         match span.shape {
             // 二重取得の帯は、クライアントのレーンの全体に重ね、名前をその上に書く。
             Shape::Band => {
-                let actors = self.layout.lanes.iter().filter(|it| it.kind == Kind::Actor).count();
+                let actors =
+                    self.layout.lanes.iter().filter(|it| it.kind == LaneKind::Actor).count();
                 let area = format!("M{left} {TOP}H{right}v{}H{left}z", actors as u64 * ROW);
                 path("tl-band", &area)
                     + &text("tl-value tl-band-name", middle, HEADING_BASELINE, &lane.name)
             }
             Shape::Box => bar("tl-stored") + &named(&span.label),
             // ロックのレーンの帯には、同じ色のレーンの名前を、持ち主として書く。
-            Shape::Solid if lane.kind == Kind::Service => {
+            Shape::Solid if lane.kind == LaneKind::Service => {
                 let holder = self.layout.lanes.iter().find(|it| it.tone == span.tone);
                 bar(&toned("tl-node", span.tone)) + &named(holder.map_or("", |it| &it.name))
             }
@@ -183,7 +184,7 @@ impl Picture<'_> {
     }
 
     /// 故障の稲妻と、その上の言葉 `label`。
-    fn fault(&self, fault: &Point, label: &str) -> String {
+    fn fault(&self, fault: &PlacedMark, label: &str) -> String {
         let x = self.x(fault.step);
         let y = self.y(fault.lane);
         let length = width(label) + 8;
@@ -204,7 +205,7 @@ impl Picture<'_> {
 
     /// 害の印。値が消えたならそれを消した手に、そうでなければ二重取得の帯の中に置く。
     /// 何の害かは、図のすぐ下の結末の行が述べる。
-    fn badge(&self, badge: &Badge) -> String {
+    fn badge(&self, badge: &PlacedEffect) -> String {
         let band = self.layout.spans.iter().find(|span| span.shape == Shape::Band);
         let (x, y) = match (&badge.erased, band) {
             (None, Some(band)) => {
@@ -253,7 +254,7 @@ impl Picture<'_> {
 
     /// レーン `lane` の上の端。二重取得の帯は、あるときもないときも、レーンの高さを使わない。
     fn top(&self, lane: usize) -> u64 {
-        let above = self.layout.lanes[..lane].iter().filter(|it| it.kind != Kind::Band);
+        let above = self.layout.lanes[..lane].iter().filter(|it| it.kind != LaneKind::Band);
         TOP + above.count() as u64 * ROW
     }
 }

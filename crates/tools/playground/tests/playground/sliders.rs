@@ -54,7 +54,7 @@ fn pin(id: &str, test: &str) -> Result<()> {
     let slider = playground::sliders().into_iter().find(|it| it.id == id);
     let playground::Slider { provenance, caption, knobs, .. } = slider.context("図がない")?;
     // ページと同じ要求で、初めの値の図を得る。
-    let slide: snapshot_format::Slide =
+    let slide: snapshot_format::SliderResult =
         serde_json::from_value(request_slide(id, knobs.each_ref().map(|it| it.start))?)?;
     println!("{}\n結末: {}", slide.words.join("\n"), slide.outcome);
     let test = test.to_owned();

@@ -5,7 +5,7 @@ mod publish;
 use std::process::ExitCode;
 
 use anyhow::{Result, anyhow};
-use chart::harmless;
+use chart::escape_for_display;
 use clap::error::{ContextKind, ErrorKind};
 use clap::{Arg, ArgAction, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
@@ -168,7 +168,8 @@ fn help_command(typed: &[String]) -> String {
 /// clap のエラーを、何が悪いかと、使い方の見方を述べる文にする。
 fn refusal(error: &clap::Error, typed: &[String]) -> anyhow::Error {
     // エラーに添えられた情報を、端末に出せる形で取り出す。その情報がなければ、空になる。
-    let of = |kind| harmless(&error.get(kind).map(ToString::to_string).unwrap_or_default());
+    let of =
+        |kind| escape_for_display(&error.get(kind).map(ToString::to_string).unwrap_or_default());
     let argument = of(ContextKind::InvalidArg);
     let problem = match error.kind() {
         ErrorKind::InvalidSubcommand => {

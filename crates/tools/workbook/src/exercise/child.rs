@@ -17,7 +17,7 @@ const MEMORY: u64 = 1 << 30;
 const INTERVAL: Duration = Duration::from_millis(100);
 
 /// 読者のコードを動かした結果。
-pub(crate) struct Ran {
+pub(crate) struct RunResult {
     /// 時間の上限で止めたなら `None`
     pub(crate) status: Option<ExitStatus>,
     /// 標準出力の終わりに、標準エラー出力の終わりを続けたもの
@@ -32,7 +32,7 @@ pub(crate) async fn wait(mut command: Command) -> io::Result<Output> {
 }
 
 /// 時間とメモリを限って動かす。子の標準入力は、終わるまで開いたままにする。
-pub(crate) async fn run(mut command: Command, limit: Duration) -> io::Result<Ran> {
+pub(crate) async fn run(mut command: Command, limit: Duration) -> io::Result<RunResult> {
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let (mut child, group) = spawn(command)?;
     group.limit_memory(MEMORY);
@@ -49,12 +49,12 @@ pub(crate) async fn run(mut command: Command, limit: Duration) -> io::Result<Ran
         (status, (), ()) = ending => Some(status?),
         () = exhausted => None,
     };
-    Ok(Ran { status, output: text(&stdout) + &text(&stderr) })
+    Ok(RunResult { status, output: text(&stdout) + &text(&stderr) })
 }
 
 /// プロセス `pid` が、`limit` の時間を使い切るまで待つ。
 async fn exhaust(pid: Option<u32>, limit: Duration) {
-    let mut spent = Spent::default();
+    let mut spent = CpuTime::default();
     while spent.total() < limit {
         tokio::time::sleep(INTERVAL).await;
         let stat = pid.and_then(|pid| std::fs::read_to_string(format!("/proc/{pid}/stat")).ok());
@@ -65,12 +65,12 @@ async fn exhaust(pid: Option<u32>, limit: Duration) {
 /// プロセスが、自分で使った時間。
 /// 混んだマシンで CPU やディスクを待たされた時間まで数えると、正しい答えも無限ループに見える。
 #[derive(Default)]
-struct Spent {
+struct CpuTime {
     cpu: Duration,
     asleep: Duration,
 }
 
-impl Spent {
+impl CpuTime {
     /// [`INTERVAL`] ごとに読んだ `/proc/ID/stat` を数える。
     /// `/proc` のない OS では `stat` が空で、過ぎた時間をすべて数える。
     fn observe(&mut self, stat: &str) {
@@ -129,7 +129,7 @@ mod tests {
 
     /// 同じ `stat` を 1 分間見続けたときに、使ったと数える秒数。
     fn seconds_in_a_minute(stat: &str) -> u64 {
-        let mut spent = Spent::default();
+        let mut spent = CpuTime::default();
         for _ in 0..600 {
             spent.observe(stat);
         }

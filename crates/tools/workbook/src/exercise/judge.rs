@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use chart::wrap;
-use track::terminal::{Notice, has_color};
+use track::terminal::{ProgressLine, has_color};
 
 use super::catalog::{Catalog, FOLDER};
 use super::{child, tell};
@@ -103,8 +103,9 @@ async fn judge_function(catalog: &Catalog, key: &str, limit: Duration) -> Result
 }
 
 /// [`child::run`] が長引いたら、どれだけ待つかを知らせる。
-async fn run(command: Command, limit: Duration) -> io::Result<child::Ran> {
-    let _notice = Notice::new(&format!("判定している。上限は {} 秒である。", limit.as_secs()));
+async fn run(command: Command, limit: Duration) -> io::Result<child::RunResult> {
+    let _notice =
+        ProgressLine::new(&format!("判定している。上限は {} 秒である。", limit.as_secs()));
     child::run(command, limit).await
 }
 

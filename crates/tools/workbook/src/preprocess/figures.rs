@@ -3,7 +3,7 @@
 //! Markdown の HTML ブロックは空行で終わるので、どれも 1 行に書く。図の中に id は置かない。
 
 use anyhow::Result;
-use chart::{Drawing, Kind, Table, Timeline};
+use chart::{Drawing, LaneKind, Table, Timeline};
 
 use crate::html::typography::{breakable, escape, is_wide};
 use crate::preprocess::numbering::Place;
@@ -48,7 +48,7 @@ pub(super) fn forms_with(timeline: &Timeline, down: &str) -> String {
         _ => " tl-endless",
     };
     // 帯はほかのレーンの上に敷くので、縦の図の幅を取らない。
-    let lanes = timeline.lanes.iter().filter(|lane| lane.kind != Kind::Band).count();
+    let lanes = timeline.lanes.iter().filter(|lane| lane.kind != LaneKind::Band).count();
     let crowded = if lanes > FEW { " tl-crowded" } else { "" };
     let outcome = outcome(timeline);
     format!(

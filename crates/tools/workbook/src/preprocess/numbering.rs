@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail};
 use mdbook_preprocessor::book::Chapter;
-use snapshot_format::{Kind, Provenance};
+use snapshot_format::{ContentKind, Provenance};
 
 use crate::library::{Item, Library};
 use crate::preprocess::directives::{self, Directive};
@@ -114,17 +114,20 @@ impl Places {
             let item = |name, kind| library.get(&page.key(name), kind);
             match found.directive {
                 Directive::Timeline { name, .. } => {
-                    self.add_item(page, item(name, Kind::Timeline)?)?
+                    self.add_item(page, item(name, ContentKind::Timeline)?)?
                 }
-                Directive::Table { name, .. } => self.add_item(page, item(name, Kind::Table)?)?,
+                Directive::Table { name, .. } => {
+                    self.add_item(page, item(name, ContentKind::Table)?)?
+                }
                 Directive::Drawing { name, .. } => {
-                    self.add_item(page, item(name, Kind::Drawing)?)?
+                    self.add_item(page, item(name, ContentKind::Drawing)?)?
                 }
                 Directive::Diagram { name, .. } => {
                     self.add_item(page, library.diagram(&page.key(name))?)?;
                 }
                 Directive::Demo { off, on, .. } => {
-                    let sides = [item(off, Kind::Timeline)?, item(on, Kind::Timeline)?];
+                    let sides =
+                        [item(off, ContentKind::Timeline)?, item(on, ContentKind::Timeline)?];
                     let id = format!("demo-{}", page.stem);
                     self.add(page, "図", page.key(DEMO), id, &sides)?;
                 }
@@ -142,7 +145,7 @@ impl Places {
 
     /// `item` の種類に応じて、図か表の番号をつける。
     fn add_item(&mut self, page: &Page, item: &Item) -> Result<()> {
-        let noun = if item.entry.kind == Kind::Table { "表" } else { "図" };
+        let noun = if item.entry.kind == ContentKind::Table { "表" } else { "図" };
         self.add(page, noun, item.key(), item.id(), &[item])
     }
 

@@ -10,7 +10,7 @@
 use std::iter::zip;
 
 use anyhow::{Result, ensure};
-use chart::{Frame, Kind, Timeline};
+use chart::{Frame, LaneKind, Timeline};
 use serde_json::{Value, json};
 
 use crate::html::typography::{breakable, escape};
@@ -264,7 +264,7 @@ fn radios(id: &str, [off, on]: [&str; 2]) -> String {
 
 /// [`PANELS`] に、`timeline` のレーンの名前を入れたもの。
 fn panels(timeline: &Timeline) -> String {
-    let [store, actors] = [Kind::Store, Kind::Actor].map(|kind| {
+    let [store, actors] = [LaneKind::Store, LaneKind::Actor].map(|kind| {
         let lanes = timeline.lanes.iter().filter(|lane| lane.kind == kind);
         lanes.map(|lane| lane.name.as_str()).collect::<Vec<_>>().join("、")
     });

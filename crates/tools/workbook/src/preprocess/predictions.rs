@@ -23,7 +23,7 @@
 //! 当たりがちょうど 1 つでなければ、本はビルドできない。
 
 use anyhow::{Context as _, Result, bail, ensure};
-use snapshot_format::Kind;
+use snapshot_format::ContentKind;
 
 use crate::library::Library;
 use crate::preprocess::numbering::{Page, Places};
@@ -162,7 +162,7 @@ impl Choice<'_> {
             return String::new();
         }
         // 筋書きなら、名前の次に書いた手を指す。表には手がないので、表そのものを指す。
-        if !library.find(&key).is_ok_and(|item| item.entry.kind == Kind::Timeline) {
+        if !library.find(&key).is_ok_and(|item| item.entry.kind == ContentKind::Timeline) {
             return format!("この結果は{{{{#ref {key}}}}} で確かめられる。");
         }
         let step = rest.split_whitespace().next().unwrap_or_default();

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result};
 use chart::{Cell, Table};
 use mdbook_preprocessor::PreprocessorContext;
-use snapshot_format::Kind;
+use snapshot_format::ContentKind;
 
 use crate::html::typography::{breakable, escape};
 use crate::library::{Item, Library};
@@ -54,7 +54,7 @@ impl<'a> Runs<'a> {
     /// セルの指す名前がないとき。
     pub(super) fn collect(library: &'a Library, places: &Places) -> Result<Runs<'a>> {
         let mut runs = Runs::default();
-        for table in library.items().filter(|item| item.entry.kind == Kind::Table) {
+        for table in library.items().filter(|item| item.entry.kind == ContentKind::Table) {
             // どのページにも置かれていない表は、飛ばす。
             let Some(place) = places.home(&table.key()) else { continue };
             runs.add_table(table, place, library, places)?;
@@ -79,7 +79,7 @@ impl<'a> Runs<'a> {
             }
             let item = library.find(key).with_context(|| format!("表 {} のセル", table.key()))?;
             // セルは表や絵も指せるが、このページに載せるのは時系列だけである。
-            if item.entry.kind != Kind::Timeline {
+            if item.entry.kind != ContentKind::Timeline {
                 continue;
             }
 

@@ -6,7 +6,7 @@
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
-use snapshot_format::{Knob, PLAYGROUND, Slide, Slider};
+use snapshot_format::{Knob, PLAYGROUND, Slider, SliderResult};
 
 use crate::html::typography::escape;
 use crate::library::test_command;
@@ -17,7 +17,7 @@ use crate::preprocess::numbering::Place;
 pub(super) fn figure(root: &Path, id: &str, place: &Place) -> Result<String> {
     let Slider { provenance, test, caption, knobs, slide } = read(root, id)?;
     let knobs: String = (1..).zip(&knobs).map(|(nth, it)| knob(it, &place.id, nth)).collect();
-    let Slide { svg, words, class, outcome, note } = slide;
+    let SliderResult { svg, words, class, outcome, note } = slide;
     let words = in_words(&bullets(&words));
     let commands = vec![test_command("playground", &test)];
     let caption = figcaption(&Place { provenance, commands, ..place.clone() }, &caption);

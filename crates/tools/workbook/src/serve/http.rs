@@ -29,7 +29,7 @@ const HTML: &str = "text/html; charset=utf-8";
 const LOST: &str = "ビルドした本がない。cargo run を起動し直す。\n";
 
 /// ヘッダーの値が不正なら作れない、1 つの応答。
-type Answer = hyper::http::Result<Response<Full<Bytes>>>;
+type HttpResult = hyper::http::Result<Response<Full<Bytes>>>;
 
 /// 開いているページに知らせること。
 #[derive(Serialize)]
@@ -72,7 +72,7 @@ async fn accept(listener: TcpListener, book: PathBuf, status: watch::Receiver<St
 }
 
 /// URL のパス `address` へのリクエストに答える。
-fn respond(book: &Path, status: &Status, address: &str) -> Answer {
+fn respond(book: &Path, status: &Status, address: &str) -> HttpResult {
     if address == STATUS {
         return answer(StatusCode::OK, "application/json", serde_json::json!(status).to_string());
     }
@@ -103,7 +103,7 @@ fn relative_path(address: &str) -> Option<PathBuf> {
 }
 
 /// `html` の末尾に、再読み込みのスクリプトを足した応答。
-fn page(code: StatusCode, mut html: Vec<u8>, status: &Status) -> Answer {
+fn page(code: StatusCode, mut html: Vec<u8>, status: &Status) -> HttpResult {
     let version = &status.version;
     let script =
         format!(r#"<script data-status="{STATUS}" data-version="{version}">{SCRIPT}</script>"#);
@@ -112,7 +112,7 @@ fn page(code: StatusCode, mut html: Vec<u8>, status: &Status) -> Answer {
 }
 
 /// `Content-Type` が `kind` の応答。
-fn answer(code: StatusCode, kind: &str, body: impl Into<Bytes>) -> Answer {
+fn answer(code: StatusCode, kind: &str, body: impl Into<Bytes>) -> HttpResult {
     Response::builder()
         .status(code)
         .header(CONTENT_TYPE, kind)

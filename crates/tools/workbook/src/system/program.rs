@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result};
 use serde_json::Value;
-use track::terminal::Notice;
+use track::terminal::ProgressLine;
 
 /// バイナリ `name` をビルドし、そのパスを返す。
 ///
@@ -24,7 +24,7 @@ pub(crate) fn build(root: &Path, name: &str) -> Result<PathBuf> {
     // このツールの隣にまだバイナリがなければ、初めてのビルドである。長いので、進みを見せる。
     let beside = |own: PathBuf| own.with_file_name(name).with_extension(EXE_EXTENSION);
     let is_built = std::env::current_exe().is_ok_and(|own| beside(own).exists());
-    let _notice = is_built.then(|| Notice::new("変わったところをビルドしている。"));
+    let _notice = is_built.then(|| ProgressLine::new("変わったところをビルドしている。"));
     if !is_built {
         command.stderr(Stdio::inherit());
     }

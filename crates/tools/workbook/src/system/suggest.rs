@@ -1,6 +1,6 @@
 //! 打ち間違えた名前に、近い名前を添える。
 
-use chart::harmless;
+use chart::escape_for_display;
 use strsim::jaro_winkler;
 
 /// 名前の近さの下限。これより遠い名前は、書き間違いの候補に挙げない。
@@ -11,7 +11,7 @@ const CANDIDATES: usize = 3;
 /// 知らない名前だということと、`names` のうち近いもの。直し方は、呼ぶ側が続ける。
 #[must_use]
 pub(crate) fn no_such(kind: &str, key: &str, names: &[String]) -> String {
-    let key = harmless(key);
+    let key = escape_for_display(key);
     format!("{key} という{kind}はない。{}", near(&key, names))
 }
 

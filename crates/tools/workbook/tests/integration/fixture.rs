@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
 use chart::Table;
-use snapshot_format::{Content, Entry, Kind, Pinned};
+use snapshot_format::{Content, ContentKind, Entry, Pinned};
 use tempfile::{NamedTempFile, TempDir};
 use workbook::site::build::build;
 
@@ -117,9 +117,9 @@ fn figures_and_tables() -> Result<Vec<(Entry, Content)>> {
     // 見出しは、名前と種類のほかは、借りた筋書きのものを使う。
     let entry = |name: &str, kind| Entry { name: name.to_owned(), kind, ..story.entry.clone() };
     Ok(vec![
-        (entry("gc_pause", Kind::Timeline), timeline.clone()),
-        (entry("again", Kind::Timeline), timeline),
-        (entry("ways", Kind::Table), Content::Table(ways)),
-        (entry("linked", Kind::Table), Content::Table(linked)),
+        (entry("gc_pause", ContentKind::Timeline), timeline.clone()),
+        (entry("again", ContentKind::Timeline), timeline),
+        (entry("ways", ContentKind::Table), Content::Table(ways)),
+        (entry("linked", ContentKind::Table), Content::Table(linked)),
     ])
 }

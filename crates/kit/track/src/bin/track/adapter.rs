@@ -6,11 +6,11 @@ use std::{env, io, process};
 use track::process::{ask, redis};
 use track::{Name, Reply, Request, Token};
 
-use crate::project::Outcome;
+use crate::project::Result;
 
 /// 標準入力が閉じるまで、操作に答える。`script` があれば Redis に、なければロックサーバーに送る。
 /// 合否は `lockcheck` が決めるので、最後まで答えたら、つねに `true` を返す。
-pub(crate) fn run(script: Option<&Path>) -> Outcome<bool> {
+pub(crate) fn run(script: Option<&Path>) -> Result<bool> {
     let setting = |key| env::var(key).map_err(|_| "アダプターは、lockcheck から起動する。");
     let address = setting("LOCK_ADDRS")?;
     let key = setting("LOCK_NAME")?;

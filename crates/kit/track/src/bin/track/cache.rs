@@ -1,7 +1,7 @@
 //! 判定の控え。どれも Git の管理の外にあり、ないか壊れていれば、判定し直すだけである。
 //!
 //! 進み具合は、次に何をするかを決めるのにだけ使う。
-//! 判定を省いて ✓ をつけてよいかは、[`Stamp`] だけが決める。
+//! 判定を省いて ✓ をつけてよいかは、[`CacheKey`] だけが決める。
 
 use std::fs::{self, File};
 use std::io::{self, Write as _};
@@ -19,7 +19,7 @@ const FAILING: &str = ".judge/failing";
 const TASK: &str = ".judge/task";
 /// 最後に不合格になったプログラムの、実行ファイルの名前。
 const FAILED_PROGRAM: &str = ".judge/failed-program";
-/// 通ったステップと、そのときの [`Stamp`]。1 行に 1 組を書く。
+/// 通ったステップと、そのときの [`CacheKey`]。1 行に 1 組を書く。
 const VERIFIED: &str = ".judge/verified";
 
 /// `cargo finish` と `cargo finish --postgres` に通ったことを、[`complete`] で控える名前。
@@ -106,13 +106,13 @@ fn read_number(path: &str) -> Option<usize> {
 
 /// 何を、どの判定にかけるか。これが同じなら、結果も同じである。
 #[derive(PartialEq)]
-pub(crate) struct Stamp(u64);
+pub(crate) struct CacheKey(u64);
 
-impl Stamp {
+impl CacheKey {
     /// いまの `files` を、いま動いている判定にかけること。
-    pub(crate) fn of(mut files: Vec<PathBuf>) -> io::Result<Stamp> {
+    pub(crate) fn of(mut files: Vec<PathBuf>) -> io::Result<CacheKey> {
         files.push(std::env::current_exe()?);
-        Ok(Stamp(digest::of(&files)))
+        Ok(CacheKey(digest::of(&files)))
     }
 
     /// ステップ `number` に、通ったことがあるか。

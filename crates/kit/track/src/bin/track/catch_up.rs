@@ -5,9 +5,9 @@ use std::process::Command;
 use std::{fs, io};
 
 use track::judge::{LAST, STEPS};
-use track::terminal::{Notice, has_color, remedy, say};
+use track::terminal::{ProgressLine, has_color, remedy, say};
 
-use crate::project::{Outcome, Project, SOLUTIONS};
+use crate::project::{Project, Result, SOLUTIONS};
 use crate::sources::FILES;
 use crate::{cache, next_action, server_steps};
 
@@ -24,7 +24,7 @@ const CHOICES: [&[&str]; 8] = [
 ];
 
 /// `cargo catch-up`。ステップ `step` に通るまで、ファイルを解答に替える。
-pub(crate) fn run(project: &Project, step: usize) -> Outcome<bool> {
+pub(crate) fn run(project: &Project, step: usize) -> Result<bool> {
     STEPS[step - 1].backend.require()?;
     // ステップ 10 と 11 の事故は、ステップ 9 のワーカーで起こす。この 2 つは、互いには依存しない。
     if step <= LAST || project.custom.is_empty() {
@@ -39,7 +39,7 @@ pub(crate) fn run(project: &Project, step: usize) -> Outcome<bool> {
 }
 
 /// ステップ `step` の Lua か SQL が判定に通らなければ、解答に替える。
-fn replace_script(project: &Project, step: usize) -> Outcome<()> {
+fn replace_script(project: &Project, step: usize) -> Result<()> {
     let files = [server_steps::file(project, STEPS[step - 1].backend)];
     let [file] = &files;
     if is_solution(step, file) || server_steps::judge(project, step)?.is_ok() {
@@ -54,7 +54,7 @@ fn replace_script(project: &Project, step: usize) -> Outcome<()> {
 }
 
 /// ステップ `step` に通るまで、ロックサーバー、ストア、ワーカーを解答に替える。
-fn replace_program(project: &Project, step: usize) -> Outcome<()> {
+fn replace_program(project: &Project, step: usize) -> Result<()> {
     if !project.custom.is_empty() {
         let remedy = format!("{SOLUTIONS}/{step} を読んで書き写す。");
         return Err(format!("替えられるのは、ひな型の言語のファイルだけである。{remedy}").into());
@@ -95,9 +95,9 @@ fn find_choice(
     project: &Project,
     step: usize,
     attic: &Path,
-) -> Outcome<Option<&'static [&'static str]>> {
+) -> Result<Option<&'static [&'static str]>> {
     let files = paths(project, &FILES);
-    let notice = Notice::new("どのファイルを解答に替えるかを調べている。");
+    let notice = ProgressLine::new("どのファイルを解答に替えるかを調べている。");
     for (tried, replaced) in CHOICES.into_iter().enumerate() {
         notice.advance(100 * tried / CHOICES.len());
         install(project, step, attic, replaced)?;
@@ -118,7 +118,7 @@ fn find_choice(
 }
 
 /// ビルドできるか。読者のファイルと解答は、組み合わせるとビルドできないことがある。
-fn builds(project: &Project) -> Outcome<bool> {
+fn builds(project: &Project) -> Result<bool> {
     match project.compile() {
         // OS のエラーは、ファイルを替えても直らない。
         Err(error) if remedy(&error.to_string()).is_some() => Err(error),
@@ -127,7 +127,7 @@ fn builds(project: &Project) -> Outcome<bool> {
 }
 
 /// `replaced` をステップ `step` の解答に、ほかを `attic` の元のファイルにする。
-fn install(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> Outcome<()> {
+fn install(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> Result<()> {
     for stem in FILES {
         let file = PathBuf::from(project.sources.file(stem));
         let is_replaced = replaced.contains(&stem);
@@ -170,7 +170,7 @@ fn is_outdated(step: usize, file: &Path) -> bool {
 }
 
 /// `files` を、attic の下の新しいディレクトリにコピーする。
-fn back_up(files: &[PathBuf]) -> Outcome<PathBuf> {
+fn back_up(files: &[PathBuf]) -> Result<PathBuf> {
     let mut names = (1..).map(|number| PathBuf::from(format!("attic/{number}")));
     // 番号には終わりがないので、必ず見つかる。
     let attic = names.find(|path| !path.exists()).unwrap_or_default();

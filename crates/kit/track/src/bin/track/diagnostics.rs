@@ -6,7 +6,7 @@ use std::{env, fs};
 
 use track::Role;
 use track::engine::Cause;
-use track::terminal::Notice;
+use track::terminal::ProgressLine;
 
 use crate::failure_report::Findings;
 use crate::sources::{FILES, Sources};
@@ -83,7 +83,7 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
 ];
 
 /// 動くが、思ったとおりには動かない書き方。
-struct Suspect {
+struct Lint {
     /// ソースの拡張子。空なら、どの言語でも疑う
     extension: &'static str,
     /// あれば、この原因のときだけ疑う
@@ -95,8 +95,8 @@ struct Suspect {
 
 const SHARED: &str = "この変数は、判定が起動し直しても残る。書き換えるなら、フィールドにする。";
 
-const SUSPECTS: [Suspect; 8] = [
-    Suspect {
+const SUSPECTS: [Lint; 8] = [
+    Lint {
         extension: "",
         cause: None,
         matches: |line| {
@@ -105,43 +105,43 @@ const SUSPECTS: [Suspect; 8] = [
         },
         sentence: "かっこがないので、呼び出していない。",
     },
-    Suspect {
+    Lint {
         extension: "go",
         cause: None,
         matches: |line| line.contains(" Lock) handle") || line.contains(" Store) handle"),
         sentence: "レシーバーに * がないと、フィールドの変更は捨てられる。",
     },
-    Suspect {
+    Lint {
         extension: "go",
         cause: None,
         matches: |line| line.contains("case *track.") || line.contains(".(*track."),
         sentence: "届くのはポインターでなく値なので、* をつけると一致しない。",
     },
-    Suspect {
+    Lint {
         extension: "go",
         cause: Some(Cause::Unrepeatable),
         matches: |line| line.starts_with("var "),
         sentence: SHARED,
     },
-    Suspect {
+    Lint {
         extension: "py",
         cause: None,
         matches: miscompares_in_python,
         sentence: "この比べ方では、応答を見分けられない。== Ok() か、case Ok(): と書く。",
     },
-    Suspect {
+    Lint {
         extension: "py",
         cause: Some(Cause::Unrepeatable),
         matches: is_shared_in_python,
         sentence: "この変数は、判定が起動し直しても残る。__init__ の中で、self の属性にする。",
     },
-    Suspect {
+    Lint {
         extension: "ts",
         cause: None,
         matches: |line| !line.contains("kind") && operands(line, "= ").any(is_quoted_kind),
         sentence: "応答は文字列ではない。x?.kind === \"OK\" のように、kind を比べる。",
     },
-    Suspect {
+    Lint {
         extension: "ts",
         cause: Some(Cause::Unrepeatable),
         matches: |line| {
@@ -387,7 +387,7 @@ pub(crate) fn check_types(sources: &Sources) -> String {
     if !Path::new(TSC).exists() {
         return String::new();
     }
-    let _notice = Notice::new("tsc で、型を検査している。");
+    let _notice = ProgressLine::new("tsc で、型を検査している。");
     let printed = Command::new(TSC).output().map(|it| it.stdout).unwrap_or_default();
     let printed = String::from_utf8_lossy(&printed);
     // 修了課題のコピーを判定するときに、元のプログラムの誤りは見せない。

@@ -8,10 +8,10 @@ use track::judge::exam::cost::{self, BASELINE, ORDERS, REFERENCE, TARGET};
 use track::judge::exam::review;
 use track::judge::{LAST, STEPS};
 use track::language::RUST;
-use track::process::Resident;
+use track::process::SharedProcess;
 use track::terminal::say;
 
-use crate::project::{Failure, Outcome, Project, read_text, show};
+use crate::project::{Failure, Project, Result, read_text, show};
 use crate::sources::Sources;
 use crate::{cache, catch_up, next_action};
 
@@ -19,7 +19,7 @@ use crate::{cache, catch_up, next_action};
 const COLLEAGUE: &str = ".judge/exam1";
 
 /// `number` 番の課題を判定し、合格したかを返す。
-pub(crate) fn run(project: &Project, number: &str) -> Outcome<bool> {
+pub(crate) fn run(project: &Project, number: &str) -> Result<bool> {
     let is_passed = match number {
         "1" => break_the_books(project)?,
         // 課題 2 は、在庫の足りない注文を探索して、害がなければ合格である。
@@ -48,7 +48,7 @@ fn is_rewritten(colleague: &Sources) -> bool {
 
 /// 課題 1。読者の書いた筋書きで、同僚のワーカーが帳簿を壊せば合格である。
 /// そのあとでワーカーを直したのなら、壊れなければ合格である。
-fn break_the_books(project: &Project) -> Outcome<bool> {
+fn break_the_books(project: &Project) -> Result<bool> {
     // 同僚のプログラムはひな型の言語で書いてあるので、読者の起動コマンドは使わない。
     let colleague = Project { custom: Vec::new(), ..beside(project, "exam1") };
     let directory = &colleague.sources.directory;
@@ -60,8 +60,8 @@ fn break_the_books(project: &Project) -> Outcome<bool> {
     }
     colleague.build()?;
     let script = read_text(format!("{directory}/moves.txt"))?;
-    let verdict = review::play(&Resident::new(colleague.command()), &script)?;
-    say(&verdict.story.transcript(None));
+    let verdict = review::play(&SharedProcess::new(colleague.command()), &script)?;
+    say(&verdict.trace.transcript(None));
     let is_rewritten = is_rewritten(&colleague.sources);
     if is_rewritten && cache::has_passed("exam1") {
         match &verdict.harm {
@@ -83,8 +83,8 @@ fn break_the_books(project: &Project) -> Outcome<bool> {
 }
 
 /// 課題 3。`fsync` を目標まで減らし、それでもすべてのステップと電源断に耐えれば合格である。
-fn sync_less(project: &Project) -> Outcome<bool> {
-    let syncs = cost::syncs(&Resident::new(project.command()));
+fn sync_less(project: &Project) -> Result<bool> {
+    let syncs = cost::syncs(&SharedProcess::new(project.command()));
     say(&format!("{ORDERS} 件の注文で、fsync は {syncs} 回だった。目標は {TARGET} 回以下である。"));
     say(&format!("ステップ 9 の解答は {BASELINE} 回、この課題の解答は {REFERENCE} 回で済ませる。"));
     // この課題で壊しやすいのは永続化なので、電源断、ステップ 7、残りの順に試す。
@@ -105,7 +105,7 @@ pub(crate) fn beside(project: &Project, binary: &'static str) -> Project {
 }
 
 /// 読者のプログラムのコピーを `binary` としてビルドする。コピーするのは、初めの 1 回だけである。
-fn build_copy(project: &Project, binary: &'static str) -> Outcome<Project> {
+fn build_copy(project: &Project, binary: &'static str) -> Result<Project> {
     let copy = beside(project, binary);
     // ひな型のない言語では、コピーせず、読者の起動コマンドをそのまま使う。
     if copy.custom.is_empty() && !Path::new(&copy.sources.directory).exists() {
@@ -116,7 +116,7 @@ fn build_copy(project: &Project, binary: &'static str) -> Outcome<Project> {
 }
 
 /// ステップ 9 に通ったプログラムのソースを、`directory` にコピーする。
-fn copy_sources(project: &Project, directory: &str) -> Outcome<()> {
+fn copy_sources(project: &Project, directory: &str) -> Result<()> {
     cache::require_program()?;
     let is_code =
         |path: &Path| path.extension() == Some(project.sources.language.extension.as_ref());
@@ -128,7 +128,7 @@ fn copy_sources(project: &Project, directory: &str) -> Outcome<()> {
 }
 
 /// `from` の直下のファイルのうち、`is_wanted` なものを、`to` にコピーする。
-fn copy_files(from: &str, to: &str, is_wanted: impl Fn(&Path) -> bool) -> Outcome<()> {
+fn copy_files(from: &str, to: &str, is_wanted: impl Fn(&Path) -> bool) -> Result<()> {
     let mut files = Vec::new();
     for entry in fs::read_dir(from)?.flatten() {
         // エディターは、`.#lock.rs` のような、行き先のないリンクを置く。

@@ -12,7 +12,7 @@ use std::process::Command;
 use track::engine::Cause;
 use track::process::lines_of;
 use track::runtime::call_site::{MARK, TRACE};
-use track::runtime::supervisor::Printed;
+use track::runtime::supervisor::ChildOutput;
 use track::terminal::say;
 
 /// 時系列の行と行の間に見せる、読者の出力の行数。
@@ -126,7 +126,7 @@ pub(crate) fn show(child: Command) -> io::Result<bool> {
 }
 
 /// 不合格の報告に、`child` の繰り返す実行で分かったことを添える。
-pub(crate) fn annotate(mut child: Command, printed: Printed) -> io::Result<(String, Findings)> {
+pub(crate) fn annotate(mut child: Command, printed: ChildOutput) -> io::Result<(String, Findings)> {
     // バックトレースは長いので、パニックの文を押し出してしまう。
     child.env_remove("RUST_BACKTRACE");
     let mut lines = Vec::new();

@@ -4,14 +4,14 @@ use track::judge::{LAST, STEPS, exam};
 use track::language::RUST;
 use track::terminal::say;
 
-use crate::project::{Outcome, Project, SOLUTIONS};
+use crate::project::{Project, Result, SOLUTIONS};
 use crate::{catch_up, step_number};
 
 /// 1 つの問題のヒントの数。
 pub(crate) const STAGES: usize = 3;
 
 /// ステップか修了課題 `name` の、`nth` 番目のヒントを見せる。`again` は、次を見るために打つものである。
-pub(crate) fn show(project: &Project, name: &str, nth: usize, again: &str) -> Outcome<()> {
+pub(crate) fn show(project: &Project, name: &str, nth: usize, again: &str) -> Result<()> {
     let (task, hints) = match exam::HINTS.iter().position(|(exam, _)| *exam == name) {
         Some(index) => (format!("修了課題 {}", index + 1), exam::HINTS[index].1),
         None => (format!("ステップ {name}"), STEPS[step_number(name)? - 1].hints),

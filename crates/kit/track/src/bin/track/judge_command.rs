@@ -1,10 +1,10 @@
 //! `cargo judge`。いま書いているステップを判定し、次にすることを知らせる。
 
 use track::judge::{LAST, STEPS};
-use track::runtime::supervisor::News;
+use track::runtime::supervisor::ProgressEvent;
 use track::terminal::say;
 
-use crate::project::{Failure, Outcome, Project, read_text, show};
+use crate::project::{Failure, Project, Result, read_text, show};
 use crate::{cache, catch_up, diagnostics, next_action, server_steps};
 
 /// 番号を省いたときに判定するステップ。確かめ直しを途中で止められていれば、その続きをする。
@@ -14,7 +14,7 @@ pub(crate) fn pending(project: &Project) -> usize {
 }
 
 /// ステップ `number` を判定する。
-pub(crate) fn judge(project: &Project, number: usize) -> Outcome<bool> {
+pub(crate) fn judge(project: &Project, number: usize) -> Result<bool> {
     cache::set_task(Some(&number.to_string()))?;
     let is_passed = if number <= LAST {
         judge_program(project, number)?
@@ -30,17 +30,17 @@ pub(crate) fn judge(project: &Project, number: usize) -> Outcome<bool> {
 }
 
 /// ステップ `last` と、その前のステップを判定する。
-fn judge_program(project: &Project, last: usize) -> Outcome<bool> {
+fn judge_program(project: &Project, last: usize) -> Result<bool> {
     project.build()?;
     let before = cache::furthest();
     // 前のステップを壊したと分かっていれば、読者が直しているのは、そのステップである。
     let first = cache::failing().filter(|it| (1..last).contains(it) && *it <= before);
-    let failure = project.judge(first.unwrap_or(last), last, &|news| {
-        if matches!(news, News::Passed(number) if number == last) {
+    let failure = project.judge(first.unwrap_or(last), last, &|progress_event| {
+        if matches!(progress_event, ProgressEvent::Passed(number) if number == last) {
             // このあとの確かめ直しは止められてもよい。書けないエラーは、終わりの控えが返す。
             let _ = cache::advance(last).and_then(|()| cache::set_task(None));
         }
-        show(news);
+        show(progress_event);
     })?;
     cache::set_failing(failure.as_ref().map(|it| it.step))?;
     let Some(Failure { step, report }) = failure else {
@@ -75,7 +75,7 @@ fn judge_program(project: &Project, last: usize) -> Outcome<bool> {
 }
 
 /// 本物のサーバーの上のステップ `number` を判定する。
-fn judge_script(project: &Project, number: usize) -> Outcome<bool> {
+fn judge_script(project: &Project, number: usize) -> Result<bool> {
     let title = STEPS[number - 1].title;
     // 読めないファイルは、仕様やヒントを見ても直せないので、不合格と分ける。
     read_text(server_steps::file(project, STEPS[number - 1].backend))?;

@@ -22,14 +22,14 @@ use std::path::Path;
 use std::process::{Command, ExitCode, Stdio};
 
 use cache::{FINISH, FINISH_ON_POSTGRES};
-use project::{Outcome, Project, read_text};
+use project::{Project, Result, read_text};
 use track::engine::half_width;
 use track::folders::{self, BOOK_FOLDER, BOOK_RECORD, Book, send_to_book};
 use track::judge::{self, Pace, STEPS, Verdict};
-use track::process::{Backend, Resident};
+use track::process::{Backend, SharedProcess};
 use track::runtime::supervisor::{self, CHILD};
 use track::runtime::{replay, shell};
-use track::terminal::{Notice, print, say, with_remedy};
+use track::terminal::{ProgressLine, print, say, with_remedy};
 
 const USAGE: &str = "使い方:
   cargo judge [ステップ] [--watch]  判定する。--watch は、保存のたびに繰り返す
@@ -58,7 +58,7 @@ fn main() -> ExitCode {
         replay::play_remote(&custom, address.first().and_then(|it| it.parse().ok()));
         return ExitCode::SUCCESS;
     }
-    if let Some(code) = supervisor::serve(&Resident::new(custom.clone()), &words) {
+    if let Some(code) = supervisor::serve(&SharedProcess::new(custom.clone()), &words) {
         return code;
     }
 
@@ -82,7 +82,7 @@ fn main() -> ExitCode {
 }
 
 /// コマンドを実行し、合格したかを返す。
-fn run(project: &Project, words: &[&str]) -> Outcome<bool> {
+fn run(project: &Project, words: &[&str]) -> Result<bool> {
     match *words {
         ["judge"] => judge_command::judge(project, judge_command::pending(project)),
         ["judge", "--watch"] => watch::run(project, judge_command::pending(project)),
@@ -123,14 +123,14 @@ fn failed(project: &Project) -> Project {
 }
 
 /// サーバーかワーカーを、判定にかけずに動かす。
-fn by_hand(project: &Project, words: &[&str]) -> Outcome<bool> {
+fn by_hand(project: &Project, words: &[&str]) -> Result<bool> {
     project.build()?;
-    shell::run(&Resident::new(project.command()), words)?;
+    shell::run(&SharedProcess::new(project.command()), words)?;
     Ok(true)
 }
 
 /// `word` を、1 から数えたステップの番号として読む。
-fn step_number(word: &str) -> Outcome<usize> {
+fn step_number(word: &str) -> Result<usize> {
     match half_width(word).parse() {
         Ok(number) if (1..=STEPS.len()).contains(&number) => Ok(number),
         _ => Err(format!("{USAGE}\n\n{word} というステップやオプションはない。").into()),
@@ -138,7 +138,7 @@ fn step_number(word: &str) -> Outcome<usize> {
 }
 
 /// `backend` の上で動かせるように、前提を確かめてビルドする。
-fn prepare(project: &Project, backend: Backend) -> Outcome<()> {
+fn prepare(project: &Project, backend: Backend) -> Result<()> {
     backend.require()?;
     // 書きかけのワーカーの害は、Lua や SQL のせいに見えてしまう。
     if backend != Backend::Own {
@@ -149,10 +149,10 @@ fn prepare(project: &Project, backend: Backend) -> Outcome<()> {
 }
 
 /// ステップ `number` の事故を本物のプロセスで起こし、害がなかったかを返す。
-fn accident(project: &Project, number: usize) -> Outcome<bool> {
+fn accident(project: &Project, number: usize) -> Result<bool> {
     let step = &STEPS[number - 1];
     prepare(project, step.backend)?;
-    let _notice = Notice::new("本物のプロセスと時計で、事故を起こしている。数秒かかる。");
+    let _notice = ProgressLine::new("本物のプロセスと時計で、事故を起こしている。数秒かかる。");
     let code = match draw_accident(project, number) {
         Ok(code) => code,
         Err(remedy) => {
@@ -190,13 +190,13 @@ fn draw_accident(project: &Project, number: usize) -> Result<u8, String> {
 }
 
 /// `cargo hint`。
-fn hint(project: &Project, name: &str, nth: usize) -> Outcome<bool> {
+fn hint(project: &Project, name: &str, nth: usize) -> Result<bool> {
     hints::show(project, name, nth, &format!("cargo hint {name} {}", nth + 1))?;
     Ok(true)
 }
 
 /// `cargo explore`。故障を `bound` 個まで入れて探索し、害がなかったかを返す。
-fn explore(project: &Project, bound: &str) -> Outcome<bool> {
+fn explore(project: &Project, bound: &str) -> Result<bool> {
     project.build()?;
     let is_sound = project.search(&["explore", bound])?;
     if is_sound && cache::has_passed(FINISH) {
@@ -208,7 +208,7 @@ fn explore(project: &Project, bound: &str) -> Outcome<bool> {
 }
 
 /// `cargo finish`。`words` は残りの引数で、あればシードである。省くと 1 になる。
-fn finish(project: &Project, backend: Backend, words: &[&str]) -> Outcome<bool> {
+fn finish(project: &Project, backend: Backend, words: &[&str]) -> Result<bool> {
     let seed = match words {
         [] => 1,
         [seed] => seed.parse().map_err(|_| USAGE)?,
@@ -216,7 +216,7 @@ fn finish(project: &Project, backend: Backend, words: &[&str]) -> Outcome<bool> 
     };
     prepare(project, backend)?;
     say(&format!("シード {seed} で始める。"));
-    let _notice = Notice::new("注文を処理している。20 秒ほどかかる。");
+    let _notice = ProgressLine::new("注文を処理している。20 秒ほどかかる。");
     let subject = backend.launch(project.sources.directory.as_ref(), project.command())?;
     if backend == Backend::Own {
         say("サーバーを落とすときは、電源断として、fsync していない記録を捨てる。");

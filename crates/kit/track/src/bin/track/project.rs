@@ -7,15 +7,15 @@ use std::{env, fs, io};
 
 use track::judge::STEPS;
 use track::language::{GO, Language, RUST};
-use track::runtime::supervisor::{self, CHILD, Ending, Listener, News};
-use track::terminal::{Notice, has_color, print, say};
+use track::runtime::supervisor::{self, CHILD, ExitKind, Listener, ProgressEvent};
+use track::terminal::{ProgressLine, has_color, print, say};
 
-use crate::cache::Stamp;
+use crate::cache::CacheKey;
 use crate::sources::{FILES, Sources};
 use crate::{cache, diagnostics, digest, failure_report};
 
 /// エラーは、そのまま読者に見せる文である。
-pub(crate) type Outcome<T> = Result<T, Box<dyn Error>>;
+pub(crate) type Result<T, E = Box<dyn Error>> = std::result::Result<T, E>;
 
 /// ステップと修了課題の解答のあるディレクトリ。
 pub(crate) const SOLUTIONS: &str = ".judge/solutions";
@@ -25,8 +25,8 @@ pub(crate) const UNCHANGED: &str = "前に通ったときから、ファイル�
 const COMMAND: &str = "command.txt";
 
 /// 判定の途中の結果を見せる。
-pub(crate) fn show(news: News) {
-    if let News::Line(line) = news {
+pub(crate) fn show(progress_event: ProgressEvent) {
+    if let ProgressEvent::Line(line) = progress_event {
         say(line);
     }
 }
@@ -61,7 +61,7 @@ pub(crate) struct Project {
 impl Project {
     /// いまのディレクトリを含むプロジェクトの、直下へ移る。
     /// `custom` が空なら、[`COMMAND`] のコマンドを使う。
-    pub(crate) fn enter(mut custom: Vec<String>) -> Outcome<Project> {
+    pub(crate) fn enter(mut custom: Vec<String>) -> Result<Project> {
         let current = env::current_dir()?;
         let outside = "自分のプロジェクトの中で実行する。作り方は、本の「はじめに」にある。";
         // 解答のディレクトリを、プロジェクトの直下の目印にする。
@@ -101,20 +101,20 @@ impl Project {
     }
 
     /// ビルドして、コンパイラの警告を見せる。
-    pub(crate) fn build(&self) -> Outcome<()> {
+    pub(crate) fn build(&self) -> Result<()> {
         let warnings = self.compile()?;
         eprint!("{warnings}{}", diagnostics::check_types(&self.sources));
         Ok(())
     }
 
     /// ビルドして、コンパイラの警告を返す。エラーは、コンパイラのメッセージを含む。
-    pub(crate) fn compile(&self) -> Outcome<String> {
+    pub(crate) fn compile(&self) -> Result<String> {
         // ひな型のない言語のビルドは、読者に任せる。
         if !self.custom.is_empty() {
             return Ok(String::new());
         }
         self.refuse_unsupported()?;
-        let _notice = Notice::new("プログラムをビルドしている。");
+        let _notice = ProgressLine::new("プログラムをビルドしている。");
 
         // コンパイラを起動できないエラーは、処理系を調べたあとで返す。
         let output = self.compiler().output();
@@ -162,7 +162,7 @@ impl Project {
 
     /// 判定の仮想の時計では動かないものがソースにあれば、エラーにする。
     /// 動かしてみても、止まるか結果が揺れるだけで原因が分からないので、ソースを見て先に知らせる。
-    fn refuse_unsupported(&self) -> Outcome<()> {
+    fn refuse_unsupported(&self) -> Result<()> {
         for stem in FILES {
             let path = self.sources.file(stem);
             // ないファイルは、このあとのビルドが知らせる。
@@ -186,26 +186,26 @@ impl Project {
         first: usize,
         last: usize,
         listener: Listener,
-    ) -> Outcome<Option<Failure>> {
+    ) -> Result<Option<Failure>> {
         let mut numbers: Vec<usize> = (1..=last).collect();
         numbers.sort_by_key(|number| (*number != first, *number != last));
         let Some(stamp) = self.stamp()? else { return self.run_steps(&numbers, listener) };
 
         numbers.retain(|number| !stamp.has_passed(*number));
         if !numbers.contains(&last) {
-            listener(News::Passed(last));
+            listener(ProgressEvent::Passed(last));
             let title = STEPS[last - 1].title;
-            listener(News::Line(&format!("✓ ステップ {last}: {title}\n  {UNCHANGED}")));
+            listener(ProgressEvent::Line(&format!("✓ ステップ {last}: {title}\n  {UNCHANGED}")));
         }
-        self.run_steps(&numbers, &|news| {
+        self.run_steps(&numbers, &|progress_event| {
             // 判定の途中で保存されたら、通ったのがどちらの中身なのかが分からない。
-            if let News::Passed(number) = news
+            if let ProgressEvent::Passed(number) = progress_event
                 && self.stamp().is_ok_and(|now| now.as_ref() == Some(&stamp))
             {
                 // 控えられなくても、次にまた判定するだけである。
                 let _ = stamp.pass(number);
             }
-            listener(news);
+            listener(progress_event);
         })
     }
 
@@ -215,9 +215,9 @@ impl Project {
         stamp.has_passed(number) && !(1..number).all(|it| stamp.has_passed(it))
     }
 
-    /// いまのプログラムの [`Stamp`]。
+    /// いまのプログラムの [`CacheKey`]。
     /// ひな型のない言語では、何が変われば結果が変わるのかが分からないので、`None` を返す。
-    fn stamp(&self) -> io::Result<Option<Stamp>> {
+    fn stamp(&self) -> io::Result<Option<CacheKey>> {
         if !self.custom.is_empty() {
             return Ok(None);
         }
@@ -225,23 +225,23 @@ impl Project {
         // 起動するファイルで、修了課題のコピーと見分ける。
         // 実行ファイルなら、プロジェクトの外の依存の変更も、そこに現れる。
         files.extend(self.command().pop().map(PathBuf::from));
-        Stamp::of(files).map(Some)
+        CacheKey::of(files).map(Some)
     }
 
     /// `numbers` のステップを、その順に判定する。
-    fn run_steps(&self, numbers: &[usize], listener: Listener) -> Outcome<Option<Failure>> {
+    fn run_steps(&self, numbers: &[usize], listener: Listener) -> Result<Option<Failure>> {
         let numbers: Vec<String> = numbers.iter().map(usize::to_string).collect();
         let mut words = vec!["steps"];
         words.extend(numbers.iter().map(String::as_str));
 
         let (step, output) = match self.run_child(&words, listener)? {
-            (Ending::Passed, _) => return Ok(None),
-            (Ending::Failed(step), report) => return Ok(Some(Failure { step, report })),
-            (Ending::Aborted(step), output) => (step, output),
+            (ExitKind::Passed, _) => return Ok(None),
+            (ExitKind::Failed(step), report) => return Ok(Some(Failure { step, report })),
+            (ExitKind::Aborted(step), output) => (step, output),
         };
         // 判定ごと止まった。別のプロセスとして動かせば、どのやりとりで止まるのかが分かる。
         let report = match self.relay(false, &["steps", &step.to_string()], &|_| {})? {
-            (Ending::Failed(_), report) => report,
+            (ExitKind::Failed(_), report) => report,
             // 再現しなければ、止まるまでの出力を報告にする。
             _ => output + "\n✗ プログラムが異常終了したか、応答しなくなった。\n",
         };
@@ -249,18 +249,18 @@ impl Project {
     }
 
     /// `words` のとおりに探索して結果を見せ、害がなかったかを返す。
-    pub(crate) fn search(&self, words: &[&str]) -> Outcome<bool> {
+    pub(crate) fn search(&self, words: &[&str]) -> Result<bool> {
         let (ending, report) = self.run_child(words, &show)?;
         print(&report);
-        if let Ending::Aborted(_) = ending {
+        if let ExitKind::Aborted(_) = ending {
             say("✗ プログラムが異常終了したか、応答しなくなった。\
                  終わらないループがないかを確かめる。");
         }
-        Ok(ending == Ending::Passed)
+        Ok(ending == ExitKind::Passed)
     }
 
     /// `words` の判定を子プロセスで実行し、その結末と出力を返す。
-    fn run_child(&self, words: &[&str], listener: Listener) -> io::Result<(Ending, String)> {
+    fn run_child(&self, words: &[&str], listener: Listener) -> io::Result<(ExitKind, String)> {
         self.relay(self.is_linked(), words, listener)
     }
 
@@ -270,10 +270,10 @@ impl Project {
         is_linked: bool,
         words: &[&str],
         listener: Listener,
-    ) -> io::Result<(Ending, String)> {
+    ) -> io::Result<(ExitKind, String)> {
         // 別のプロセスのプログラムは、応答がなければ判定が自分で気づくので、見張らない。
         let (ending, printed) = supervisor::run(self.child(is_linked, words), is_linked, listener)?;
-        if !matches!(ending, Ending::Failed(_)) {
+        if !matches!(ending, ExitKind::Failed(_)) {
             return Ok((ending, printed.own));
         }
         cache::set_failed_program(self.binary)?;
@@ -284,7 +284,7 @@ impl Project {
     }
 
     /// `cargo replay`。`address` は、読者がデバッガーで起動したプログラムのものである。
-    pub(crate) fn replay(&self, address: Option<&str>) -> Outcome<bool> {
+    pub(crate) fn replay(&self, address: Option<&str>) -> Result<bool> {
         let Some(address) = address else {
             self.compile()?;
             return Ok(failure_report::show(self.child(self.is_linked(), &["replay"]))?);

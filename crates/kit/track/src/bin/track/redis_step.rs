@@ -5,7 +5,7 @@ use std::process::Command;
 
 use track::process::Backend;
 use track::process::redis::Redis;
-use track::terminal::Notice;
+use track::terminal::ProgressLine;
 use track::{Ms, Name, Reply, Request, Token};
 
 use crate::project::Project;
@@ -25,7 +25,7 @@ type Check<T = ()> = Result<T, String>;
 
 /// `script` を `lockcheck` にかける。成績表は、合格しなかったときにだけ報告に載せる。
 pub(crate) fn run_lockcheck(project: &Project, script: &Path) -> Check<String> {
-    let _notice = Notice::new("lockcheck で、故障を起こしている。20 秒ほどかかる。");
+    let _notice = ProgressLine::new("lockcheck で、故障を起こしている。20 秒ほどかかる。");
     // `lockcheck` には、このコマンド自身をアダプターとして渡す。
     let mut lockcheck = Command::new("lockcheck");
     lockcheck.args(["run", "--server", "redis", "--", &project.track, "adapter"]).arg(script);

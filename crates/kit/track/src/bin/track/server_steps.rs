@@ -4,10 +4,10 @@ use std::path::{Path, PathBuf};
 
 use track::judge::{STEPS, sql};
 use track::process::{Backend, find_command};
-use track::terminal::Notice;
+use track::terminal::ProgressLine;
 
-use crate::cache::{self, Stamp};
-use crate::project::{Outcome, Project, UNCHANGED};
+use crate::cache::{self, CacheKey};
+use crate::project::{Project, Result, UNCHANGED};
 use crate::redis_step;
 
 const NO_LOCKCHECK: &str =
@@ -24,7 +24,7 @@ pub(crate) fn file(project: &Project, backend: Backend) -> PathBuf {
 }
 
 /// ステップ `number` を判定し、通れば控える。
-pub(crate) fn judge(project: &Project, number: usize) -> Outcome<Judged> {
+pub(crate) fn judge(project: &Project, number: usize) -> Result<Judged> {
     STEPS[number - 1].backend.require()?;
     let before = stamp(project, number)?;
     let judged =
@@ -37,10 +37,11 @@ pub(crate) fn judge(project: &Project, number: usize) -> Outcome<Judged> {
     Ok(judged)
 }
 
-fn check(project: &Project, number: usize) -> Outcome<Judged> {
+fn check(project: &Project, number: usize) -> Result<Judged> {
     let script = file(project, STEPS[number - 1].backend);
     if !is_on_redis(number) {
-        let _notice = Notice::new("PostgreSQL を起動して、SQL を判定している。10 秒ほどかかる。");
+        let _notice =
+            ProgressLine::new("PostgreSQL を起動して、SQL を判定している。10 秒ほどかかる。");
         return Ok(sql::check(&script));
     }
     if let Err(report) = redis_step::check_replies(&script) {
@@ -51,13 +52,13 @@ fn check(project: &Project, number: usize) -> Outcome<Judged> {
     Ok(redis_step::run_lockcheck(project, &script))
 }
 
-fn stamp(project: &Project, number: usize) -> Outcome<Stamp> {
+fn stamp(project: &Project, number: usize) -> Result<CacheKey> {
     let mut files = vec![file(project, STEPS[number - 1].backend)];
     // lockcheck も、判定の一部である。
     if is_on_redis(number) {
         files.extend(find_command("lockcheck"));
     }
-    Ok(Stamp::of(files)?)
+    Ok(CacheKey::of(files)?)
 }
 
 fn is_on_redis(number: usize) -> bool {

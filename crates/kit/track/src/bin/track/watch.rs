@@ -7,7 +7,7 @@ use std::{fs, thread};
 use track::judge::{LAST, STEPS};
 use track::terminal::{Choice, Choices, bar, clear, remedy, say};
 
-use crate::project::{Outcome, Project};
+use crate::project::{Project, Result};
 use crate::{cache, hints, judge_command};
 
 /// 保存を調べる間隔。
@@ -17,7 +17,7 @@ const GENERATED: [&str; 7] =
     ["target", "data", "attic", "node_modules", "__pycache__", "Cargo.lock", "accident.html"];
 
 /// 保存のたびにステップ `number` を判定する。次のステップへは、読者が選んだときに進む。
-pub(crate) fn run(project: &Project, mut number: usize) -> Outcome<bool> {
+pub(crate) fn run(project: &Project, mut number: usize) -> Result<bool> {
     let choices = Choices::listen();
     loop {
         // 判定している間の保存も見逃さないよう、時刻は判定の前に控える。

@@ -13,13 +13,13 @@ pub fn play(subject: &dyn Subject, text: &str) -> Result<Verdict, String> {
     let mut script = Script::new(subject, Setup::STORY.ttl);
     for line in Line::all(text) {
         if let Err(reason) = play_line(&mut script, line) {
-            let so_far = script.story(title).transcript(None);
+            let so_far = script.trace(title).transcript(None);
             return Err(format!("{so_far}\n{}", line.blame(&reason)));
         }
     }
     script.finish();
     let properties = Properties::of(&[Property::Books, Property::Progress]);
-    Ok(Verdict::of_harm(script.story(title), properties))
+    Ok(Verdict::of_harm(script.trace(title), properties))
 }
 
 fn play_line(script: &mut Script, line: Line) -> Result<(), String> {

@@ -8,9 +8,9 @@ use crate::api::io::Order;
 use crate::api::protocol::{INITIAL_STOCK, Reply, Request, Role};
 use crate::engine::Client::{A, Admin, B, C};
 use crate::engine::Property::{Conduct, OneInspector, Progress, Settled, WithinLease};
-use crate::engine::{Client, Job, Move, Properties, Run, Setup, Subject, What};
+use crate::engine::{Client, EventKind, Job, Move, Properties, Run, Setup, Subject};
 use crate::judge::check::{Coverage, confirmed};
-use crate::judge::explore::exhaustive::{Trial, Workload, fitted};
+use crate::judge::explore::exhaustive::{SearchScope, Workload, fitted};
 use crate::judge::explore::long_run::order_of;
 use crate::judge::explore::outage::{BranchingRun, Probe, answered, cut_power, next_move_since};
 use crate::judge::step::Step;
@@ -30,14 +30,14 @@ pub const EXAM: Step = Step {
     // `APPLY` のほかのリクエストには、ステップ 7 のとおりに答える。
     rules: STEPS[7 - 1].rules,
     servers: &[Role::Lock, Role::Store],
-    trials: &[
-        trial(SHORT, 1),
+    scopes: &[
+        scope(SHORT, 1),
         // 補充が来なければ、1 分のうちにキャンセルする。
-        trial(TOO_MANY.within(60_000), 0),
+        scope(TOO_MANY.within(60_000), 0),
         // キャンセルした注文が、補充のあとでもう一度届く。
-        trial(TOO_MANY.followed_by(&[restock(1_000, 30), job(B, 5, 41, 120)]), 2),
+        scope(TOO_MANY.followed_by(&[restock(1_000, 30), job(B, 5, 41, 120)]), 2),
         // キャンセルと補充のあとで、別の注文と、キャンセルした注文が届く。
-        trial(SHORT.followed_by(&[restock(5_000, 80), job(C, 6, 43, 50), job(A, 7, 42, 50)]), 1),
+        scope(SHORT.followed_by(&[restock(5_000, 80), job(C, 6, 43, 50), job(A, 7, 42, 50)]), 1),
     ],
     ..STEPS[LAST - 1]
 };
@@ -48,8 +48,8 @@ const ROUNDS: u64 = 1_100;
 const LONG: Setup = Setup { skips_polls: true, limit: 30 * 24 * 60 * 60 * 1_000, ..Setup::STORY };
 
 /// `workload` に、ステップ 9 の故障を `bound` 個まで入れる探索。
-const fn trial(workload: Workload, bound: usize) -> Trial {
-    Trial { workload, faults: STEPS[LAST - 1].faults, bound }
+const fn scope(workload: Workload, bound: usize) -> SearchScope {
+    SearchScope { workload, faults: STEPS[LAST - 1].faults, bound }
 }
 
 /// `second` 秒に `client` へ届く、`quantity` 個の注文 `id`。
@@ -71,12 +71,12 @@ fn try_everything(subject: &dyn Subject) -> Judged<Coverage> {
     let mut coverage = Step { servers: &[], ..EXAM }.try_everything(subject)?;
     coverage.outages += age_store(subject)?;
 
-    let servers = Step { trials: &[], ..EXAM }.try_everything(subject)?;
+    let servers = Step { scopes: &[], ..EXAM }.try_everything(subject)?;
     coverage.sequences += servers.sequences;
     coverage.outages += servers.outages;
     for earlier in &STEPS[..LAST] {
         let mut searched = Coverage::default();
-        Step { trials: earlier.trials, ..EXAM }.search(subject, &mut searched)?;
+        Step { scopes: earlier.scopes, ..EXAM }.search(subject, &mut searched)?;
         coverage.runs += searched.runs;
         coverage.is_cut_short |= searched.is_cut_short;
     }
@@ -155,7 +155,8 @@ fn redeliver(trunk: &Run, branch: &mut Run, _: Role) {
 
     branch.start_with(Admin, restock(branch.world().now(), PLENTY).order);
     settle(branch);
-    let started = trunk.events().iter().filter(|it| it.what == What::Started && it.client != Admin);
+    let started =
+        trunk.events().iter().filter(|it| it.what == EventKind::Started && it.client != Admin);
     let orders = started.filter_map(|event| event.order);
     for order in orders.clone().rev().take(2).chain(orders.take(2)) {
         branch.start_with(C, order);

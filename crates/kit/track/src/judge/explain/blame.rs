@@ -2,7 +2,7 @@
 
 use crate::api::io::{Call, Verb};
 use crate::api::protocol::{Reply, Request, Role};
-use crate::engine::{Delivery, Event, Exchange, Finding, Harm, Story, What};
+use crate::engine::{Delivery, Event, EventKind, Exchange, Finding, Harm, Trace};
 use crate::judge::spec::rule::Rule;
 
 /// 出来事の添字と、どう誤ったかを述べる文。
@@ -14,7 +14,7 @@ pub(crate) fn lying_write(events: &[Event], stock: u64) -> Option<Blame> {
     let later = format!("あとで読むと、在庫は {stock} である。");
     for (index, event) in events.iter().enumerate().rev() {
         // 再起動をはさむなら、正しく書いたあとで失われた場合と、見分けられない。
-        if matches!(event.what, What::Restarted(restart) if restart.role == Role::Store) {
+        if matches!(event.what, EventKind::Restarted(restart) if restart.role == Role::Store) {
             return None;
         }
         let Some((request, Some(reply))) = store_exchange(event) else { continue };
@@ -52,19 +52,19 @@ fn repeated_order(earlier: &[Event], request: Request) -> Option<u64> {
     is_repeated.then_some(id)
 }
 
-/// 帳簿の合わない `story` で、帳簿を初めに狂わせた行。
-pub(crate) fn first_wrong_entry(story: &Story, rules: &[Rule]) -> Option<Blame> {
+/// 帳簿の合わない `trace` で、帳簿を初めに狂わせた行。
+pub(crate) fn first_wrong_entry(trace: &Trace, rules: &[Rule]) -> Option<Blame> {
     // 応答の前に落ちた書き込みは、反映されたかが分からないので、途中の帳簿をつけられない。
     let is_interrupted = |it: Exchange| matches!(it.delivery, Delivery::Interrupted(_));
-    if story.events.iter().filter_map(Event::exchange).any(is_interrupted) {
+    if trace.events.iter().filter_map(Event::exchange).any(is_interrupted) {
         return None;
     }
-    [wrong_amount(story, rules), abandoned_order(story)].into_iter().flatten().min()
+    [wrong_amount(trace, rules), abandoned_order(trace)].into_iter().flatten().min()
 }
 
 /// 初めて注文と合わなくなった、書き込みか出荷。
-fn wrong_amount(story: &Story, rules: &[Rule]) -> Option<Blame> {
-    story.findings().into_iter().find_map(|(index, finding)| {
+fn wrong_amount(trace: &Trace, rules: &[Rule]) -> Option<Blame> {
+    trace.findings().into_iter().find_map(|(index, finding)| {
         let sentence = match finding {
             Finding::Harm(Harm::LostUpdate { lost, .. }) if lost.is_empty() => {
                 "この書き込みでは、在庫が注文の分だけ減らない。".to_owned()
@@ -73,7 +73,7 @@ fn wrong_amount(story: &Story, rules: &[Rule]) -> Option<Blame> {
                 let lost =
                     lost.iter().map(|(victim, count)| format!("{victim} の引いた {count} 個"));
                 let lost = Vec::from_iter(lost).join("と ");
-                return Some(lost_update(&story.events[..=index], &lost, rules));
+                return Some(lost_update(&trace.events[..=index], &lost, rules));
             }
             Finding::Harm(Harm::AppliedTwice { .. }) => {
                 "この書き込みで、注文より多く引いてしまう。".to_owned()
@@ -117,11 +117,11 @@ fn reads_unregistered(events: &[Event]) -> bool {
 }
 
 /// 最後まで済まなかった注文を、ワーカーが初めて終えたところ。
-fn abandoned_order(story: &Story) -> Option<Blame> {
+fn abandoned_order(trace: &Trace) -> Option<Blame> {
     // ほかのワーカーや、滞っていたリクエストが済ませることもあるので、最後の帳簿を見る。
-    let monitor = story.monitor();
-    story.events.iter().enumerate().find_map(|(index, event)| {
-        let order = event.order.filter(|_| event.what == What::Finished)?;
+    let monitor = trace.monitor();
+    trace.events.iter().enumerate().find_map(|(index, event)| {
+        let order = event.order.filter(|_| event.what == EventKind::Finished)?;
         let lack = match monitor.progress(order) {
             (false, _) => "在庫から引いていない",
             (true, shipped) if shipped < order.quantity => "出荷し終えていない",

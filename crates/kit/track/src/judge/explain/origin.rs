@@ -2,7 +2,7 @@
 
 use crate::api::io::Call;
 use crate::api::protocol::{Request, Role};
-use crate::engine::{Event, Story, What};
+use crate::engine::{Event, EventKind, Trace};
 use crate::judge::spec::rule::Rule;
 use crate::judge::step::Step;
 use crate::judge::verdict::{Verdict, server_flaw};
@@ -13,7 +13,7 @@ impl Verdict {
     pub fn citing(mut self, earlier: &[Step]) -> Verdict {
         if self.blames_server
             && let Some((index, sentence)) = &mut self.flaw
-            && let Some(position) = earlier.iter().position(|it| forbids(it, &self.story, *index))
+            && let Some(position) = earlier.iter().position(|it| forbids(it, &self.trace, *index))
         {
             let chapter = earlier[position].chapter;
             *sentence +=
@@ -24,22 +24,22 @@ impl Verdict {
 }
 
 /// `step` の仕様だけで、`index` の応答が誤りだと言えるか。
-fn forbids(step: &Step, story: &Story, index: usize) -> bool {
-    let Some((role, _)) = requirement(story, &story.events[index]) else { return false };
-    let events = &story.events[..=index];
+fn forbids(step: &Step, trace: &Trace, index: usize) -> bool {
+    let Some((role, _)) = requirement(trace, &trace.events[index]) else { return false };
+    let events = &trace.events[..=index];
     // 再起動の前の状態を失ったのなら、何で書いたものでも、破ったのは永続化の規則である。
     let boot =
-        events.iter().rposition(|it| matches!(it.what, What::Restarted(r) if r.role == role));
-    let required = events[boot.unwrap_or(0)..].iter().filter_map(|event| requirement(story, event));
+        events.iter().rposition(|it| matches!(it.what, EventKind::Restarted(r) if r.role == role));
+    let required = events[boot.unwrap_or(0)..].iter().filter_map(|event| requirement(trace, event));
     let mut rules = required.filter(|(it, _)| *it == role).filter_map(|(_, rule)| rule);
     step.servers.contains(&role)
         && rules.all(|rule| step.rules.contains(&rule))
-        && server_flaw(story, step.rules).is_some_and(|flaw| flaw.blame.0 == index)
+        && server_flaw(trace, step.rules).is_some_and(|flaw| flaw.blame.0 == index)
 }
 
 /// `event` に関わるサーバーと、それを扱うのに要る規則。
-fn requirement(story: &Story, event: &Event) -> Option<(Role, Option<Rule>)> {
-    if let What::Restarted(restart) = event.what {
+fn requirement(trace: &Trace, event: &Event) -> Option<(Role, Option<Rule>)> {
+    if let EventKind::Restarted(restart) = event.what {
         return Some((restart.role, Some(Rule::Durability)));
     }
     let Call::Ask(request) = event.exchange()?.call else { return None };
@@ -47,7 +47,7 @@ fn requirement(story: &Story, event: &Event) -> Option<(Role, Option<Rule>)> {
         Request::Renew { .. } => Some(Rule::Lease),
         Request::Register { .. } => Some(Rule::Register),
         Request::Apply { .. } => Some(Rule::Apply),
-        _ => (event.at >= story.setup.ttl).then_some(Rule::Lease),
+        _ => (event.at >= trace.setup.ttl).then_some(Rule::Lease),
     };
     Some((request.role(), rule))
 }

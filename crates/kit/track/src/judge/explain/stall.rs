@@ -2,14 +2,14 @@
 
 use crate::api::io::{Call, Verb};
 use crate::api::protocol::Reply;
-use crate::engine::{Cause, Client, Delivery, Event, Exchange, What};
+use crate::engine::{Cause, Client, Delivery, Event, EventKind, Exchange};
 use crate::judge::explain::blame::Blame;
 
 /// 働かない呼び出しがこれだけ続けば、同じところを回っているとみなす。
 const LONG_IDLING: usize = 100;
 
 /// ワーカーの呼び出しと、その出来事の添字。
-type Made = (usize, Exchange);
+type IndexedCall = (usize, Exchange);
 
 /// 先へ進まない繰り返し。
 pub(crate) struct Stall {
@@ -24,18 +24,18 @@ pub(crate) struct Stall {
 pub(crate) fn find(events: &[Event], client: Client) -> Option<Stall> {
     // 故障のせいでやり直すのは正しいので、故障がやんでからの、いまの注文の呼び出しだけを見る。
     let start = events.iter().rposition(|event| match event.what {
-        What::Exchanged(exchange) => exchange.delivery != Delivery::Prompt,
-        What::Started => event.client == client,
-        What::Paused | What::Resumed | What::Restarted(_) => true,
+        EventKind::Exchanged(exchange) => exchange.delivery != Delivery::Prompt,
+        EventKind::Started => event.client == client,
+        EventKind::Paused | EventKind::Resumed | EventKind::Restarted(_) => true,
         _ => false,
     })?;
     let own = events.iter().enumerate().skip(start + 1).filter(|(_, it)| it.client == client);
-    let calls: Vec<Made> = own.filter_map(|(at, it)| Some((at, it.exchange()?))).collect();
+    let calls: Vec<IndexedCall> = own.filter_map(|(at, it)| Some((at, it.exchange()?))).collect();
     repeated_retry(&calls).or_else(|| idling(&calls))
 }
 
 /// 注文を先へ進める呼び出しか。時計を読むこと、解放、順番待ちは、そうではない。
-fn is_work((_, exchange): &Made) -> bool {
+fn is_work((_, exchange): &IndexedCall) -> bool {
     !matches!(exchange.call.verb(), Verb::Now | Verb::Release) && !exchange.is_turned_away()
 }
 
@@ -48,8 +48,8 @@ fn is_retry(call: Call, next: Call) -> bool {
 }
 
 /// 最後まで続いたやり直しの、1 回目。期限が迫ってやり直すのは正しいので、3 回は待つ。
-fn repeated_retry(calls: &[Made]) -> Option<Stall> {
-    let work: Vec<Made> = calls.iter().copied().filter(is_work).collect();
+fn repeated_retry(calls: &[IndexedCall]) -> Option<Stall> {
+    let work: Vec<IndexedCall> = calls.iter().copied().filter(is_work).collect();
     let pairs = work.iter().zip(work.iter().skip(1));
     let retries = pairs.filter(|((_, it), (_, next))| is_retry(it.call, next.call));
     let ((_, last), _) = retries.clone().next_back()?;
@@ -80,7 +80,7 @@ fn describe(exchange: Exchange) -> Option<String> {
 }
 
 /// 働かない呼び出しだけが最後まで続いていれば、その 1 つ。
-fn idling(calls: &[Made]) -> Option<Stall> {
+fn idling(calls: &[IndexedCall]) -> Option<Stall> {
     // 初めのいくつかは、ループに入る前の呼び出しでありうる。
     let idle = calls.rsplit(is_work).next()?.get(4..LONG_IDLING)?;
     let &(index, _) = idle.iter().find(|(_, it)| it.call.is_message()).or(idle.first())?;

@@ -3,14 +3,14 @@
 use crate::api::io::Order;
 use crate::api::protocol::{INITIAL_STOCK, Ms};
 use crate::engine::{
-    Client, Fault, Job, Outcome, Properties, Property, Search, Setup, Subject, seconds,
+    Client, Fault, Job, Properties, Property, Search, SearchResult, Setup, Subject, seconds,
 };
 use crate::judge::spec::rule::Rule;
 use crate::judge::verdict::{Judged, Verdict};
 
 /// 1 つの探索の範囲。
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Trial {
+pub(crate) struct SearchScope {
     pub(crate) workload: Workload,
     /// 入れる故障の種類
     pub(crate) faults: &'static [Fault],
@@ -137,30 +137,30 @@ pub(crate) fn describe(setup: Setup, jobs: &[Job]) -> String {
 
 /// 何に照らして探索するか。
 #[derive(Clone, Copy)]
-pub(crate) struct Examiner<'a> {
+pub(crate) struct Oracle<'a> {
     pub(crate) subject: &'a dyn Subject,
     pub(crate) rules: &'static [Rule],
     pub(crate) properties: Properties,
 }
 
-impl Trial {
+impl SearchScope {
     /// 故障を `bound` 個まで入れる実行を試す。`may_go_on` が `false` を返したら、途中でやめる。
     /// 呼び出し元は、`self.bound` 以下の `bound` を選ぶ。
     pub(crate) fn search(
         &self,
-        examiner: Examiner,
+        oracle: Oracle,
         bound: usize,
         may_go_on: &dyn Fn() -> bool,
-    ) -> Judged<Outcome> {
-        let Examiner { subject, rules, properties } = examiner;
+    ) -> Judged<SearchResult> {
+        let Oracle { subject, rules, properties } = oracle;
         let setup = fitted(self.workload.setup, properties);
         let jobs = self.workload.jobs();
         let search = Search { setup, jobs: &jobs, faults: self.faults, bound, properties };
         let mut outcome = search.run(subject, may_go_on);
-        let Some(mut story) = outcome.failure.take() else {
+        let Some(mut trace) = outcome.failure.take() else {
             return Ok(outcome);
         };
-        story.title = describe(setup, &jobs);
-        Err(Box::new(Verdict::of(story, rules, properties)))
+        trace.title = describe(setup, &jobs);
+        Err(Box::new(Verdict::of(trace, rules, properties)))
     }
 }

@@ -5,7 +5,7 @@
 use crate::api::protocol::{Ms, Name, Reply, Request, Token};
 
 /// ロックサーバーの、予想した状態。
-pub(crate) struct LockGuess {
+pub(crate) struct LockPrediction {
     /// 延長と解放で、トークンも照合するか
     checks_token: bool,
     /// リース期間。リースのないステップでは 0
@@ -16,7 +16,7 @@ pub(crate) struct LockGuess {
     lease: Option<(Name, Ms)>,
 }
 
-impl LockGuess {
+impl LockPrediction {
     /// 時刻 `now` に、`request` へ `reply` を返した直後の状態。成功した取得でなければ、分からない。
     pub(crate) fn after(
         checks_token: bool,
@@ -27,7 +27,7 @@ impl LockGuess {
         let (Request::Acquire { name }, Reply::Granted { token, left }) = (request, reply) else {
             return None;
         };
-        let mut guess = LockGuess { checks_token, ttl: left, token, lease: None };
+        let mut guess = LockPrediction { checks_token, ttl: left, token, lease: None };
         guess.lend(name, now);
         Some(guess)
     }

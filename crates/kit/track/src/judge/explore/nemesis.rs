@@ -3,7 +3,7 @@
 
 use crate::api::io::{Order, Verb};
 use crate::api::protocol::{INITIAL_STOCK, Ms, Request};
-use crate::engine::{Client, Fault, Harm, Job, Move, Property, Run, Setup, Story, Subject, World};
+use crate::engine::{Client, Fault, Harm, Job, Move, Property, Run, Setup, Subject, Trace, World};
 use crate::judge::exam::orders;
 use crate::judge::explore::exhaustive::{describe, fitted};
 use crate::judge::explore::random::Random;
@@ -129,7 +129,7 @@ impl Step {
         });
         let quantity = jobs[0].order.quantity;
         let title = format!("A の {quantity} 個の注文に、同じ故障が {injected} 回続く。{sequel}");
-        self.judge(run.story(&title)).into_result()?;
+        self.judge(run.trace(&title)).into_result()?;
         Ok(injected)
     }
 
@@ -148,8 +148,8 @@ impl Step {
             run.send(Client::Admin, Request::Renew { name, token });
         }
         drive(&mut run, MOST_MOVES, |_, next| next);
-        let story = run.story("管理者がロックを持ち続けている間に、A に 3 個の注文が届く。");
-        self.judge(story).into_result()
+        let trace = run.trace("管理者がロックを持ち続けている間に、A に 3 個の注文が届く。");
+        self.judge(trace).into_result()
     }
 
     /// `seed` で決まる注文と故障を試す。破れたら、注文と箱と故障を減らして見せる。
@@ -174,9 +174,9 @@ impl Step {
             if budget == 0 {
                 return false;
             }
-            let story = plan.play(subject, SHRUNK_MOVES);
-            budget = budget.saturating_sub(story.moves.len());
-            let verdict = self.judge(story);
+            let trace = plan.play(subject, SHRUNK_MOVES);
+            budget = budget.saturating_sub(trace.moves.len());
+            let verdict = self.judge(trace);
             !verdict.is_sound() && is_unfinished(&verdict) == is_unfinished(original)
         };
         while let Some(smaller) = plan.smaller().into_iter().find(&mut fails) {
@@ -294,11 +294,11 @@ struct Plan {
 
 impl Plan {
     /// `most_moves` 手まで実行する。
-    fn play(&self, subject: &dyn Subject, most_moves: usize) -> Story {
+    fn play(&self, subject: &dyn Subject, most_moves: usize) -> Trace {
         let mut nemesis = self.nemesis.clone();
         let mut run = Run::new(subject, self.setup, &self.jobs);
         drive(&mut run, most_moves, |world, next| nemesis.choose(world, next));
-        run.story(&describe(self.setup, &self.jobs))
+        run.trace(&describe(self.setup, &self.jobs))
     }
 
     /// 故障か注文か箱を減らした実行。

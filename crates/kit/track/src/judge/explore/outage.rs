@@ -13,8 +13,8 @@ use std::mem::{Discriminant, discriminant};
 use crate::api::io::Call;
 use crate::api::protocol::{Ms, Reply, Request, Role};
 use crate::engine::{
-    Client, Delivery, Event, Exchange, Loss, Mark, Move, Operation, Properties, Restart, Run,
-    Setup, Subject, What,
+    Checkpoint, Client, Delivery, Event, EventKind, Exchange, Loss, Move, Operation, Properties,
+    Restart, Run, Setup, Subject,
 };
 use crate::judge::spec::rule::Rule;
 use crate::judge::verdict::{Judged, Specs, Verdict};
@@ -29,7 +29,7 @@ const SMALL_DISK: usize = 2_500;
 
 /// 1 つのリクエストの処理の形。ときどきしか起きない処理は、ディスクの使い方がふだんと違う。
 #[derive(PartialEq, Eq, Hash)]
-struct Shape {
+struct DiskPattern {
     request: Discriminant<Request>,
     reply: Discriminant<Reply>,
     /// 追記なら記録の長さ、`fsync` なら `None`
@@ -58,7 +58,7 @@ pub(crate) struct BranchingRun<'a> {
     probe: Probe,
     specs: Specs,
     /// 形ごとの、ここまでに現れた回数
-    seen: HashMap<Shape, usize>,
+    seen: HashMap<DiskPattern, usize>,
     /// ここまでに記録した数の合計
     written: usize,
     outages: usize,
@@ -167,8 +167,11 @@ impl<'a> BranchingRun<'a> {
         self.written += lengths.clone().flatten().sum::<usize>();
         // 長い処理は、終わりのほうを見る。`fsync` で終わるかどうかが分かる。
         let operations = lengths.rev().take(DETAIL).map(|it| Some(it?.min(DETAIL))).collect();
-        let shape =
-            Shape { request: discriminant(&request), reply: discriminant(&reply), operations };
+        let shape = DiskPattern {
+            request: discriminant(&request),
+            reply: discriminant(&reply),
+            operations,
+        };
         let count = self.seen.entry(shape).or_default();
         *count += 1;
         *count
@@ -176,7 +179,13 @@ impl<'a> BranchingRun<'a> {
 
     /// `from` から分岐し、`outage` で `role` のサーバーを落として調べる。
     /// `specs` は、`from` の時点のものである。
-    fn try_branch(&mut self, from: &Mark, mut specs: Specs, role: Role, outage: Move) -> Judged {
+    fn try_branch(
+        &mut self,
+        from: &Checkpoint,
+        mut specs: Specs,
+        role: Role,
+        outage: Move,
+    ) -> Judged {
         self.outages += 1;
         let mut branch = self.run.branch(from);
         branch.play(outage);
@@ -188,9 +197,9 @@ impl<'a> BranchingRun<'a> {
     }
 
     /// 初めから `from` を通って `branch` に至る実行を、不合格として返す。
-    fn reject(&self, from: &Mark, branch: &Run) -> Judged {
-        let story = self.run.story_along(from, branch, &self.title);
-        Err(Box::new(Verdict::of(story, self.rules, self.probe.properties)))
+    fn reject(&self, from: &Checkpoint, branch: &Run) -> Judged {
+        let trace = self.run.story_along(from, branch, &self.title);
+        Err(Box::new(Verdict::of(trace, self.rules, self.probe.properties)))
     }
 }
 
@@ -211,7 +220,7 @@ fn is_sound(run: &Run, events: &[Event], specs: &mut Specs, properties: Properti
 /// `event` がサーバーの応答なら、そのリクエストと応答。
 pub(crate) fn answered(event: &Event) -> Option<(Request, Reply)> {
     match event.what {
-        What::Exchanged(Exchange { call: Call::Ask(request), reply, .. }) => {
+        EventKind::Exchanged(Exchange { call: Call::Ask(request), reply, .. }) => {
             Some((request, reply?))
         }
         _ => None,

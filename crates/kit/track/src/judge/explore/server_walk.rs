@@ -1,8 +1,8 @@
 //! サーバーだけの判定。でたらめなリクエストの列を送り、仕様から外れたら、列を縮めて見せる。
 
 use crate::api::protocol::{Ms, Reply, Request, Role, Token};
-use crate::engine::{Client, Delivery, Loss, Move, Restart, Run, Setup, Subject, What};
-use crate::judge::explore::lock_prediction::LockGuess;
+use crate::engine::{Client, Delivery, EventKind, Loss, Move, Restart, Run, Setup, Subject};
+use crate::judge::explore::lock_prediction::LockPrediction;
 use crate::judge::explore::outage::answered;
 use crate::judge::explore::random::Random;
 use crate::judge::spec::rule::Rule;
@@ -210,8 +210,8 @@ fn play(
     for action in actions {
         walk.act(*action);
     }
-    let story = walk.run.story("サーバーに、リクエストを順に送る。");
-    Verdict::of(story, rules, RESPONSIVE)
+    let trace = walk.run.trace("サーバーに、リクエストを順に送る。");
+    Verdict::of(trace, rules, RESPONSIVE)
 }
 
 /// 別のプロセスのサーバーに、リクエストを前もってまとめて送っておくもの。
@@ -265,7 +265,7 @@ struct Forecast {
     /// 送りそうなリクエストと、その時刻
     requests: Vec<(Ms, Request)>,
     /// 送り終えたときに、控えていそうな応答
-    heard: Heard,
+    heard: PastReplies,
 }
 
 impl Action {
@@ -278,7 +278,7 @@ impl Action {
 /// 実行している途中の列。
 struct Walk<'a> {
     run: Run<'a>,
-    heard: Heard,
+    heard: PastReplies,
     /// 次のリクエストの届き方
     delivery: Delivery,
 }
@@ -286,7 +286,7 @@ struct Walk<'a> {
 impl<'a> Walk<'a> {
     fn new(subject: &'a dyn Subject, setup: Setup) -> Walk<'a> {
         let run = Run::new(subject, setup, &[]);
-        Walk { run, heard: Heard::default(), delivery: Delivery::Prompt }
+        Walk { run, heard: PastReplies::default(), delivery: Delivery::Prompt }
     }
 
     /// `action` の指すトークンと時刻を決めて、実行する。
@@ -299,7 +299,7 @@ impl<'a> Walk<'a> {
             Action::Restart(restart) => self.run.play(Move::Restart(restart)),
             Action::Interrupt(restart) => match self.last_event() {
                 // 起動の直後なので、`restart.operations` は起動の途中を指す。
-                None | Some(What::Restarted(_)) => self.run.play(Move::Restart(restart)),
+                None | Some(EventKind::Restarted(_)) => self.run.play(Move::Restart(restart)),
                 _ => self.delivery = Delivery::Interrupted(restart),
             },
             _ => self.run.until(self.heard.time_after(action, self.run.world().now())),
@@ -307,7 +307,7 @@ impl<'a> Walk<'a> {
     }
 
     /// 最後に起きたこと。
-    fn last_event(&self) -> Option<&What> {
+    fn last_event(&self) -> Option<&EventKind> {
         self.run.events().last().map(|event| &event.what)
     }
 
@@ -326,7 +326,7 @@ impl<'a> Walk<'a> {
     fn forecast(&self, checks_token: bool, actions: &[Action]) -> Option<Forecast> {
         let mut now = self.run.world().now();
         let (last, reply) = answered(self.run.events().last()?)?;
-        let mut lock = LockGuess::after(checks_token, now, last, reply);
+        let mut lock = LockPrediction::after(checks_token, now, last, reply);
         if last.role() == Role::Lock && lock.is_none() {
             return None;
         }
@@ -348,14 +348,14 @@ impl<'a> Walk<'a> {
 
 /// それまでの応答のうち、手の指すトークンと時刻を決めるもの。
 #[derive(Clone, Default, PartialEq)]
-struct Heard {
+struct PastReplies {
     /// 成功した取得。古い順に並ぶ
     grants: Vec<(Client, Token)>,
     /// 最後に貸したリースの期限
     expiry: Ms,
 }
 
-impl Heard {
+impl PastReplies {
     /// `action` がリクエストを送る手なら、送るクライアントとリクエスト。
     fn request(&self, action: Action) -> Option<(Client, Request)> {
         Some(match action {

@@ -27,7 +27,7 @@ pub(super) const STALLED: usize = 0;
 const RIVAL: usize = 1;
 
 /// エラーは、読者に見せる文か、時系列である。
-pub(super) type Outcome<T = ()> = Result<T, String>;
+pub(super) type Result<T = (), E = String> = std::result::Result<T, E>;
 
 /// 使い捨ての PostgreSQL への接続と、いまの実行の記録。
 pub(super) struct Driver {
@@ -44,7 +44,7 @@ pub(super) struct Driver {
 
 impl Driver {
     /// PostgreSQL を起動して、`script` のテーブルを作り、接続を開く。
-    pub(super) fn launch(script: &Path) -> Outcome<Driver> {
+    pub(super) fn launch(script: &Path) -> Result<Driver> {
         let database = Database::launch(script, TTL)?;
         let admin = database.connect()?;
         let sessions = [database.connect()?, database.connect()?];
@@ -52,14 +52,14 @@ impl Driver {
     }
 
     /// 空のテーブルから、次の実行を始める。
-    pub(super) fn reset(&mut self) -> Outcome {
+    pub(super) fn reset(&mut self) -> Result {
         self.now = 0;
         self.history = History::default();
         self.database.reset(&mut self.admin)
     }
 
     /// ここまでの応答を、仕様に照らす。
-    pub(super) fn check(&self) -> Outcome {
+    pub(super) fn check(&self) -> Result {
         self.history.check(TTL)
     }
 
@@ -75,7 +75,7 @@ impl Driver {
     }
 
     /// 何とも重ねずに、`request` を処理させる。
-    pub(super) fn ask(&mut self, request: Request) -> Outcome<Reply> {
+    pub(super) fn ask(&mut self, request: Request) -> Result<Reply> {
         // コネクションプールと同じく、続きが同じ接続に届くとは限らない。貸すたびに替える。
         let is_grant = |entry: &&Entry| matches!(entry.reply, Some(Reply::Granted { .. }));
         let grants = self.history.entries.iter().filter(is_grant).count();
@@ -89,7 +89,7 @@ impl Driver {
     }
 
     /// `duration` がたったことにする。本当には待たず、期限のほうを早める。
-    pub(super) fn wait(&mut self, duration: Ms) -> Outcome {
+    pub(super) fn wait(&mut self, duration: Ms) -> Result {
         self.now += duration;
         self.note(format!("   ({} 秒たつ)", seconds(duration)));
         let sql = format!("UPDATE leases SET expires_at = expires_at - INTERVAL '{duration} ms'");
@@ -98,7 +98,7 @@ impl Driver {
     }
 
     /// PostgreSQL をクラッシュさせて起動し直し、すべての接続を張り直す。
-    pub(super) fn restart(&mut self) -> Outcome {
+    pub(super) fn restart(&mut self) -> Result {
         self.note("   (PostgreSQL がクラッシュし、再起動する)".to_owned());
         self.database.restart()?;
         self.admin = self.database.connect()?;
@@ -108,7 +108,7 @@ impl Driver {
 
     /// 1 つ目のセッションで、`request` を `count` 文だけ実行する。
     /// ロックを待たされたら、そこで止める。まだ続きがあるかを返す。
-    pub(super) fn stall_after(&mut self, request: Request, count: usize) -> Outcome<bool> {
+    pub(super) fn stall_after(&mut self, request: Request, count: usize) -> Result<bool> {
         self.begin(STALLED, request)?;
         for _ in 0..count {
             let has_advanced = self.advance(STALLED)?;
@@ -121,7 +121,7 @@ impl Driver {
 
     /// 始めてある `request` の接続を切る。
     /// 本当には切らず、コミットしていない変更とセッションの状態を捨てて、同じ結果にする。
-    pub(super) fn cut(&mut self, request: Request) -> Outcome {
+    pub(super) fn cut(&mut self, request: Request) -> Result {
         self.sessions[STALLED].return_to_pool();
         self.note("1  (接続が切れる)".to_owned());
         self.record(request, None);
@@ -129,7 +129,7 @@ impl Driver {
     }
 
     /// 始めてある `request` に、2 つ目のセッションの `rivals` を割り込ませる。
-    pub(super) fn interleave(&mut self, request: Request, rivals: &[Request]) -> Outcome {
+    pub(super) fn interleave(&mut self, request: Request, rivals: &[Request]) -> Result {
         let race = [rivals, &[request]].concat();
         // 止めてあるリクエストは、割り込んだどのリクエストの前後で効いたことにしてもよい。
         let mut positions = vec![self.history.entries.len()];
@@ -161,7 +161,7 @@ impl Driver {
 
     /// `index` のセッションのリクエストを最後まで進める。
     /// 競合すればエラーで終わってもよいので、エラーは原因によらず、応答がないのと同じに扱う。
-    pub(super) fn conclude(&mut self, index: usize, request: Request) -> Outcome<Option<Reply>> {
+    pub(super) fn conclude(&mut self, index: usize, request: Request) -> Result<Option<Reply>> {
         while self.sessions[index].next_statement().is_some() {
             self.advance(index)?;
         }
@@ -171,14 +171,14 @@ impl Driver {
     }
 
     /// `index` のセッションで `request` の処理を始め、そのことを時系列に書く。
-    fn begin(&mut self, index: usize, request: Request) -> Outcome {
+    fn begin(&mut self, index: usize, request: Request) -> Result {
         self.note(format!("{}  {request}", index + 1));
         self.database.begin(&mut self.sessions[index], request)
     }
 
     /// `index` のセッションを 1 文進める。
     /// 文が残っていないか、ロックを待たされていれば、`false` を返す。
-    fn advance(&mut self, index: usize) -> Outcome<bool> {
+    fn advance(&mut self, index: usize) -> Result<bool> {
         let Some(statement) = self.sessions[index].next_statement().cloned() else {
             return Ok(false);
         };
@@ -247,7 +247,7 @@ fn round_up(reply: Reply) -> Reply {
 }
 
 /// リクエストと応答を、時系列の 1 行にする。
-fn exchange(request: Request, outcome: &Outcome<Reply>) -> String {
+fn exchange(request: Request, outcome: &Result<Reply>) -> String {
     let request = request.to_string();
     match outcome {
         Ok(reply) => format!("{request:18} → {reply}"),

@@ -13,7 +13,7 @@ use std::path::Path;
 use std::thread;
 use std::time::Duration;
 
-use self::driver::{Driver, Outcome, STALLED, TTL};
+use self::driver::{Driver, Result, STALLED, TTL};
 use crate::api::protocol::{Name, Reply, Request, Role, Token};
 
 /// 実行の初めの状態。
@@ -60,7 +60,7 @@ pub fn check(script: &Path) -> Result<String, String> {
 
 impl Start {
     /// この状態から実行を始め、A の得たトークンを返す。A が取得していなければ、0 を返す。
-    fn reach(self, driver: &mut Driver) -> Outcome<Token> {
+    fn reach(self, driver: &mut Driver) -> Result<Token> {
         driver.reset()?;
         if self == Start::Registered {
             driver.ask(apply(2, 99, 40))?;
@@ -130,7 +130,7 @@ impl Start {
 }
 
 /// あとに残った状態を、リクエストだけで確かめる。
-fn probe(driver: &mut Driver, role: Role) -> Outcome {
+fn probe(driver: &mut Driver, role: Role) -> Result {
     // すでに外れていれば、続きを実行する意味がない。
     driver.check()?;
     if role == Role::Lock {
@@ -153,7 +153,7 @@ fn probe(driver: &mut Driver, role: Role) -> Outcome {
 }
 
 /// `start` の状態でリクエストを 1 つずつ処理させ、試した数を返す。
-fn one_at_a_time(driver: &mut Driver, start: Start) -> Outcome<usize> {
+fn one_at_a_time(driver: &mut Driver, start: Start) -> Result<usize> {
     // 1 回目は、リクエストに添えるトークンを知るためだけに実行する。
     let token = start.reach(driver)?;
     let requests = start.requests(token);
@@ -166,7 +166,7 @@ fn one_at_a_time(driver: &mut Driver, start: Start) -> Outcome<usize> {
 }
 
 /// `start` の状態で、リクエストの途中に割り込みと切断を起こし、試した実行の数を返す。
-fn interrupt(driver: &mut Driver, start: Start) -> Outcome<usize> {
+fn interrupt(driver: &mut Driver, start: Start) -> Result<usize> {
     // ここでは、リクエストに添えるトークンを知るためだけに実行する。
     let token = start.reach(driver)?;
     let all_rivals = start.rivals(token);
@@ -191,8 +191,8 @@ fn at_every_gap(
     driver: &mut Driver,
     start: Start,
     request: Request,
-    inject_fault: impl Fn(&mut Driver) -> Outcome,
-) -> Outcome<usize> {
+    inject_fault: impl Fn(&mut Driver) -> Result,
+) -> Result<usize> {
     let mut runs = 0;
     loop {
         start.reach(driver)?;
@@ -210,7 +210,7 @@ fn at_every_gap(
 ///
 /// `start` が `Held` なら A の延長を、`Expired` なら B の取得を待たせる。
 /// `expires_meanwhile` なら、待たせている間に A のリースを失効させる。
-fn keep_waiting(driver: &mut Driver, start: Start, expires_meanwhile: bool) -> Outcome {
+fn keep_waiting(driver: &mut Driver, start: Start, expires_meanwhile: bool) -> Result {
     const EARLY: &str =
         "待たされる前の時刻を使っている。now() や、待つ前に求めた値は、待つ間に進まない。";
     let token = start.reach(driver)?;
@@ -248,7 +248,7 @@ fn keep_waiting(driver: &mut Driver, start: Start, expires_meanwhile: bool) -> O
 
 /// 応答の直後にクラッシュさせる。
 /// あとのコミットは前のものも書き出すので、リクエストの種類ごとに試す。
-fn crash(driver: &mut Driver) -> Outcome {
+fn crash(driver: &mut Driver) -> Result {
     // ここでは、延長に添えるトークンを知るためだけに実行する。
     let token = Start::Held.reach(driver)?;
     for (start, request) in [

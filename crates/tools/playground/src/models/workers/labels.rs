@@ -2,7 +2,7 @@
 
 use chart::Timeline;
 use model_check::{Narrate, NotEnabled};
-use track::engine::{Client, Delivery, Move, Story, World, seconds};
+use track::engine::{Client, Delivery, Move, Trace, World, seconds};
 use track::{Call, Role, Verb};
 
 use super::{Action, Fault, NAP, State, Workers};
@@ -95,14 +95,14 @@ impl Narrate for Workers {
             turns.push((events.len(), world.now()));
         }
         // 図は出来事から描くので、注文と手の列は空でよい。
-        let story = Story {
+        let trace = Trace {
             title: title.into(),
             setup: self.scene.setup,
             jobs: vec![],
             moves: vec![],
             events,
         };
-        Ok(track_chart::draw_live(&story, &turns, self.scene.view))
+        Ok(track_chart::draw_live(&trace, &turns, self.scene.view))
     }
 }
 

@@ -7,10 +7,10 @@ mod labels;
 
 use std::cell::RefCell;
 
-use model_check::{Broken, Milestone, Model, Monitor};
+use model_check::{Milestone, Model, Monitor, Violations};
 use track::engine::{
-    Client, Delivery, Event, Finding, Loss, Move, Parts, Properties, Property, Restart, Setup,
-    World,
+    Client, Delivery, Event, Finding, InstanceCache, Loss, Move, Properties, Property, Restart,
+    Setup, World,
 };
 use track::{Ms, Order, Program, Role, Verb};
 use track_chart::View;
@@ -45,7 +45,7 @@ pub(crate) enum Fault {
 
 /// 動かすプログラムと、選べる手の範囲。
 #[derive(Clone, Copy)]
-pub(crate) struct Scene {
+pub(crate) struct Config {
     pub(crate) program: &'static Program,
     /// ワーカーの擬似コード。取得の行から始める
     pub(crate) code: &'static [Line],
@@ -63,7 +63,7 @@ pub(crate) struct Scene {
     pub(crate) offers_refusals: bool,
 }
 
-impl Scene {
+impl Config {
     /// `goals` のどれかを破るパズルにする。
     pub(crate) fn game(mut self, goals: &[Goal]) -> Box<dyn Game> {
         // 在庫の狂いには、目標でなくても害の印をつける。
@@ -72,17 +72,17 @@ impl Scene {
         // 探索は、性質を番号で区別する。`Harms` が伝えるのと同じ番号である。
         let numbered: Vec<_> =
             goals.iter().map(|&(property, name)| (property as usize, name)).collect();
-        let parts = RefCell::new(Parts::remembering(self.program));
-        puzzle(Workers { scene: self, parts }, Harms, &numbered)
+        let instances = RefCell::new(InstanceCache::remembering(self.program));
+        puzzle(Workers { scene: self, instances }, Harms, &numbered)
     }
 }
 
-/// [`Scene`] を、探索できるモデルにしたもの。
+/// [`Config`] を、探索できるモデルにしたもの。
 struct Workers {
-    scene: Scene,
+    scene: Config,
     /// プログラムの部品。
     /// エンジンは書き換えながら使うが、`Model` のメソッドは `&self` しか受け取らない。
-    parts: RefCell<Parts<'static>>,
+    instances: RefCell<InstanceCache<'static>>,
 }
 
 /// エンジンの状態に、選べる手を決めるのに要ることを足したもの。
@@ -111,16 +111,16 @@ enum Action {
 impl Workers {
     /// `client` のワーカーを起動する手。
     fn start_move(&self, client: Client) -> Move {
-        let Scene { setup, inspection, .. } = self.scene;
+        let Config { setup, inspection, .. } = self.scene;
         Move::Start(client, Order { inspection, ..setup.order(client) })
     }
 
     /// すべてのワーカーを起動したところの状態。
     fn opening(&self, events: &mut Vec<Event>) -> State {
-        let parts = &mut self.parts.borrow_mut();
-        let mut world = World::new(parts, self.scene.setup, &[]);
+        let instances = &mut self.instances.borrow_mut();
+        let mut world = World::new(instances, self.scene.setup, &[]);
         for client in self.scene.view.live {
-            world.play(parts, self.start_move(*client), events);
+            world.play(instances, self.start_move(*client), events);
         }
         State {
             world,
@@ -197,18 +197,18 @@ impl Workers {
 
     /// `action` と、それに続く、手にならない呼び出しを済ませる。
     fn play(&self, world: &mut World, action: Action, events: &mut Vec<Event>) {
-        let parts = &mut self.parts.borrow_mut();
+        let instances = &mut self.instances.borrow_mut();
         match action {
-            Action::Engine(chosen) => world.play(parts, chosen, events),
+            Action::Engine(chosen) => world.play(instances, chosen, events),
             Action::Call(client, verb, delivery) => {
                 // 眠っているワーカーなら、起きる時刻まで進める。
                 // この手は `ready` が挙げたワーカーのものなので、その時刻は必ずある。
-                world.play(parts, Move::WaitUntil(world.ready_at(client).unwrap_or(0)), events);
+                world.play(instances, Move::WaitUntil(world.ready_at(client).unwrap_or(0)), events);
                 // 取得の前に時計を読むワーカーには、先にそれを済ませさせる。
                 if world.next_call(client).is_some_and(|call| call.verb() != verb) {
-                    world.play(parts, Move::Call(client, Delivery::Prompt), events);
+                    world.play(instances, Move::Call(client, Delivery::Prompt), events);
                 }
-                world.play(parts, Move::Call(client, delivery), events);
+                world.play(instances, Move::Call(client, delivery), events);
             }
         }
 
@@ -219,7 +219,7 @@ impl Workers {
                 && world.can_call(client)
                 && self.upcoming(world, client).is_none()
             {
-                world.play(parts, Move::Call(client, Delivery::Prompt), events);
+                world.play(instances, Move::Call(client, Delivery::Prompt), events);
             }
         }
     }
@@ -333,7 +333,7 @@ impl Monitor<Property> for Harms {
 
     fn start(&self) {}
 
-    fn observe(&self, (): &mut (), property: &Property, broken: &mut Broken) {
+    fn observe(&self, (): &mut (), property: &Property, broken: &mut Violations) {
         broken.add(*property as usize);
     }
 }

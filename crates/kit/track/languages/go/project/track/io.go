@@ -32,12 +32,12 @@ func (io *IO) Inspect() {
 // Ship は、倉庫に出荷を依頼する。false はタイムアウトで、出荷されたかどうかは分からない。
 // key を 1 つ添えると、倉庫は同じキーの 2 回目からの依頼を無視する。
 func (io *IO) Ship(quantity int, key ...int) bool {
-	return io.call(spellAll(fmt.Sprint("SHIP ", quantity), key)) != nil
+	return io.call(encodeAll(fmt.Sprint("SHIP ", quantity), key)) != nil
 }
 
 // Sleep は、少なくとも duration ミリ秒待つ。
 func (io *IO) Sleep(duration int) {
-	io.call(spell("SLEEP", duration))
+	io.call(encode("SLEEP", duration))
 }
 
 // Now は、このワーカーの単調時計を読む。戻ることはないが、0 の時点はプロセスごとに違う。
@@ -79,7 +79,7 @@ func (d *Disk) Records() [][]int {
 // OS のキャッシュに入るだけなので、Sync の前に電源が落ちると消えうる。
 func (d *Disk) Append(record ...int) {
 	d.records = append(d.records, slices.Clone(record))
-	d.unsent += spellAll("APPEND", record)
+	d.unsent += encodeAll("APPEND", record)
 }
 
 // Sync は、追記した記録がディスクに届くまで待つ(fsync)。

@@ -65,22 +65,22 @@ const (
 	Error   status = "ERROR"   // このサーバーには処理できないリクエストである
 )
 
-func (r Acquire) request() string  { return spell("ACQUIRE", r.Name) }
-func (r Renew) request() string    { return spell("RENEW", r.Name, r.Token) }
-func (r Release) request() string  { return spell("RELEASE", r.Name, r.Token) }
-func (Read) request() string       { return spell("READ") }
-func (r Write) request() string    { return spell("WRITE", r.Token, r.Value) }
-func (r Register) request() string { return spell("REGISTER", r.Token) }
-func (r Apply) request() string    { return spell("APPLY", r.Token, r.Value, r.Order) }
+func (r Acquire) request() string  { return encode("ACQUIRE", r.Name) }
+func (r Renew) request() string    { return encode("RENEW", r.Name, r.Token) }
+func (r Release) request() string  { return encode("RELEASE", r.Name, r.Token) }
+func (Read) request() string       { return encode("READ") }
+func (r Write) request() string    { return encode("WRITE", r.Token, r.Value) }
+func (r Register) request() string { return encode("REGISTER", r.Token) }
+func (r Apply) request() string    { return encode("APPLY", r.Token, r.Value, r.Order) }
 
-func (r Granted) reply() string { return spell("GRANTED", r.Token, r.Left) }
-func (r Busy) reply() string    { return spell("BUSY", r.Holder, r.Token, r.Left) }
-func (r Value) reply() string   { return spell("VALUE", r.Value) }
-func (r Stale) reply() string   { return spell("STALE", r.Max) }
-func (r status) reply() string  { return spell(r) }
+func (r Granted) reply() string { return encode("GRANTED", r.Token, r.Left) }
+func (r Busy) reply() string    { return encode("BUSY", r.Holder, r.Token, r.Left) }
+func (r Value) reply() string   { return encode("VALUE", r.Value) }
+func (r Stale) reply() string   { return encode("STALE", r.Max) }
+func (r status) reply() string  { return encode(r) }
 
 // 引数を空白で区切った、1 行を作る。
-var spell = fmt.Sprintln
+var encode = fmt.Sprintln
 
 // 行の語を、Request か Reply にする。TIMEOUT なら nil を返す。
 // 届く行は判定が作ったものなので、形は確かめない。
@@ -127,7 +127,7 @@ func numbers(words []string) []int {
 }
 
 // head のあとに、数の列を続けた 1 行を作る。
-func spellAll(head string, tail []int) string {
+func encodeAll(head string, tail []int) string {
 	for _, number := range tail {
 		head += " " + strconv.Itoa(number)
 	}

@@ -167,7 +167,7 @@ function parse([kind, ...words]: string[]): any {
 }
 
 /** リクエストか応答を、改行のない 1 行にする。 */
-function spell(message: any): string {
+function encode(message: any): string {
   const fields = FIELDS[message?.kind];
   // Node.js は型を検査しない。型に合わない値は、判定が読者に見せられるように、そのまま書く。
   if (!fields) return inspect(message).replaceAll("\n", "");
@@ -247,7 +247,7 @@ class Mailbox {
 /** 操作を mailbox に送る Io を作る。時刻と乱数も、在庫と同じ VALUE の形で届く。 */
 function createIo(mailbox: Mailbox): Io {
   return {
-    ask: (request) => mailbox.call(spell(request)),
+    ask: (request) => mailbox.call(encode(request)),
     inspect: () => mailbox.call("INSPECT"),
     ship(quantity, key) {
       // key がなければ、末尾に残る空白を除く。
@@ -365,7 +365,7 @@ class Connection {
       if (!words) return;
       // 届く行は、「AT 時刻 リクエスト」の形である。
       const [, now, ...request] = words;
-      reply = spell(handle(Number(now), parse(request)));
+      reply = encode(handle(Number(now), parse(request)));
     }
   }
 
