@@ -1,5 +1,7 @@
 //! 期限のないロック。規則は [`lock`] にあり、ステップ 1 の解答を兼ねる。
 //!
+//! 初めに読むのは `lock.rs` で、筋書きは `tests/chapter.rs` にある。
+//!
 //! ```
 //! use plain_lock::lock::Lock;
 //! use track::{Disk, Name, Reply, Request};

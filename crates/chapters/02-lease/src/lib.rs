@@ -4,6 +4,8 @@
 //! リースは半開区間 `[取得, 取得 + リース期間)` で、期限ちょうどにはもう失効している。
 //! 出典: Gray と Cheriton 1989(リース)、Burrows 2006(ロックの世代番号)。
 //!
+//! 初めに読むのは `lock.rs` で、筋書きは `tests/chapter.rs` にある。
+//!
 //! ```
 //! use lease::lock::Lock;
 //! use track::{Disk, Name, Reply, Request};

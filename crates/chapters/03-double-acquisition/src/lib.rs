@@ -4,6 +4,8 @@
 //! このストアは、届いた書き込みをすべて受理する。
 //! フェンシングと比べるためのもので、手本ではない。
 //!
+//! 初めに読むのは `worker.rs` で、筋書きは `tests/chapter.rs` にある。
+//!
 //! ```
 //! use double_acquisition::store::Store;
 //! use track::{Disk, Reply, Request};

@@ -3,6 +3,8 @@
 //! 規則は [`store`] にあり、[`worker`] と合わせてステップ 4 の解答を兼ねる。
 //! 出典: Burrows 2006 の sequencer、Kleppmann 2016 の fencing token。
 //!
+//! 初めに読むのは `store.rs` で、筋書きは `tests/chapter.rs` にある。
+//!
 //! ```
 //! use fencing::store::Store;
 //! use track::{Disk, Reply, Request};

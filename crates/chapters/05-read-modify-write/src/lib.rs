@@ -3,6 +3,8 @@
 //! [`store`] と [`worker`] は、ステップ 5 の解答である。
 //! 出典: DDIA 第 2 版の第 9 章(新しい持ち主は、まず書いて古い持ち主を締め出す)。
 //!
+//! 初めに読むのは `store.rs` で、筋書きは `tests/chapter.rs` にある。
+//!
 //! ```
 //! use read_modify_write::store::Store;
 //! use track::{Disk, Reply, Request};

@@ -3,6 +3,8 @@
 //! [`lock`] と [`worker`] は、ステップ 6 の解答である。
 //! 出典: Redis の "Distributed Locks"(取得ごとの乱数)、
 //! ZooKeeper の Recipes(応答を失った取得を GUID で探す)。
+//!
+//! 初めに読むのは `lock.rs` で、筋書きは `tests/chapter.rs` にある。
 
 pub mod lock;
 pub mod variants;

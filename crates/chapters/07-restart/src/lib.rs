@@ -4,6 +4,8 @@
 //! [`lock`] と [`store`] は、ステップ 7 の解答である。
 //! 出典: Gray と Cheriton 1989(復旧したサーバーは、貸した最長の期間だけ待つ)。
 //!
+//! 初めに読むのは `lock.rs` で、筋書きは `tests/chapter.rs` にある。
+//!
 //! ```
 //! use restart::lock::Lock;
 //! use track::{Disk, Name, Reply, Request};

@@ -6,6 +6,8 @@
 //!
 //! [`worker`] は、ステップ 8 の解答である。
 //!
+//! 初めに読むのは `worker.rs` で、筋書きは `tests/chapter.rs` にある。
+//!
 //! ```
 //! use std::time::Duration;
 //! use track::{Disk, Name, Reply, Request};

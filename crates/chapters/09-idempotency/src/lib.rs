@@ -5,6 +5,8 @@
 //!
 //! 出典: Stripe の API と IETF の Idempotency-Key の草案(キーと、保存された結果)。
 //! Apache Kafka のブローカーが確かめるエポックとシーケンス番号、出力と同じ場所に置くオフセット。
+//!
+//! 初めに読むのは `store.rs` で、筋書きは `tests/chapter.rs` にある。
 
 pub mod key;
 pub mod principle;

@@ -2,5 +2,7 @@
 //!
 //! この章の規則は `book/files/conditional-write` の文で、判定するのは本物のデータベースである。`tests/sqlite.rs` が、
 //! それを動かして図と表にする。条件をつけられない API だけは、モデル [`mall`] で動かす。
+//!
+//! 初めに読むのは `tests/sqlite.rs` である。
 
 pub mod mall;

@@ -5,6 +5,8 @@
 //! 出典: Redis のドキュメント「Distributed Locks with Redis」。
 //! モデルの時間の単位は秒である。本物のサーバーで使える Lua と SQL は `book/files` にある。
 //!
+//! 初めに読むのは、取得できたかを決める `rules.rs` で、モデルの全体は `cluster.rs` にある。
+//!
 //! ```
 //! let rules = redlock::Rules { nodes: 5, ttl: 6, margin: 1 };
 //! assert_eq!(rules.validity(3, 2), Some(3));

@@ -2,6 +2,8 @@
 //!
 //! 手順と既定値は、Kubernetes の client-go の `leaderelection` にならう。時間の単位は秒である。
 //!
+//! 初めに読むのは、選出の規則の `elector.rs` である。
+//!
 //! ```
 //! use leader_election::{Scenario, Timing};
 //!

@@ -4,6 +4,8 @@
 //! そのため、新しい持ち主の書き込みが届かなかったレプリカは、ゾンビの書き込みを受理してしまう。
 //! それでも、過半数に書いて過半数から読めば、新しい持ち主の値が見つかる。
 //!
+//! 初めに読むのは、書き込みと読み取りの規則の `replica.rs` である。
+//!
 //! ```
 //! use leaderless::{Replica, Timestamp, Versioned, newest};
 //! use model_types::Token;

@@ -6,6 +6,8 @@
 //! 本文に載せたコードは `book/files` にあり、クレート `recipe-tests` がそのまま実行する。
 //! 結果は `recorded/` にあり、`INSTA_UPDATE=always .ci/labs` で取り直す。
 //! どの記録をどの表にするかは、`tests/figures.rs` にある。
+//!
+//! 初めに読むのは、定期実行ジョブの `scheduler.rs` である。
 
 mod consumer;
 pub mod crashes;
