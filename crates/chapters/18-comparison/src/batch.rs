@@ -296,6 +296,9 @@ impl Batch {
             events.push(Event::Reached(Outcome::Refused));
         } else if database.stock > database.expected() {
             events.push(Event::Reached(Outcome::Lost));
+            if !is_lock_alive {
+                events.push(Event::Overwrote);
+            }
         } else if database.stock < database.expected() {
             events.push(Event::Reached(Outcome::Overdrawn));
         }

@@ -284,7 +284,7 @@ impl Narrator {
             if is_processed { "処理済みになった" } else { "未処理のままである" };
         self.pen.say(&format!("受理され、注文 {} は{result}。", update.order + 1));
         // 受理された書き込みに出来事が伴うのは、在庫が合わなくなったときだけである。
-        if let [Event::Reached(outcome)] = step.events[..] {
+        if let [Event::Reached(outcome), ..] = step.events[..] {
             let mut harm = Effect::harm(STOCK, outcome.word());
             if outcome == Outcome::Lost {
                 harm = harm.erasing(self.accepted_step);

@@ -66,12 +66,16 @@ impl Outcome {
 pub enum Event {
     /// 2 人が、同時に持っているつもりになった
     Overlapped,
+    /// ロックを失った持ち主の書き込みが、あとの持ち主の更新を消した
+    Overwrote,
     /// この結末に当たることが起きた
     Reached(Outcome),
 }
 
 /// 二重取得を見つける、[`Judge`] の性質の番号。結末の番号と重ならないように、その次を使う。
 pub(crate) const OVERLAP: usize = Outcome::ALL.len();
+/// 古い持ち主の上書きを見つける、[`Judge`] の性質の番号。
+pub(crate) const OVERWRITE: usize = OVERLAP + 1;
 
 /// 結末ごとに、そこへ至る実行を見つける。どれも見つからなければ [`Outcome::Fine`] である。
 #[derive(Clone, Copy, Debug)]
@@ -86,6 +90,7 @@ impl Monitor<Event> for Judge {
         broken.add(match event {
             Event::Reached(outcome) => outcome.property(),
             Event::Overlapped => OVERLAP,
+            Event::Overwrote => OVERWRITE,
         });
     }
 }

@@ -2,11 +2,12 @@
 
 use chart::{Cell, Impact, Status, Table};
 use model_check::Narrate as _;
+use model_types::HarmKind;
 use pinning::{ChapterError, NoCounterexample as _, RunCell, RunTable};
 
 use crate::batch::Batch;
 use crate::design::{Design, Fault, ROWS};
-use crate::outcome::{OVERLAP, Outcome};
+use crate::outcome::{OVERLAP, OVERWRITE, Outcome};
 
 /// 方式を行に、`faults` を列にして、最悪の結末を並べた表。
 ///
@@ -49,7 +50,7 @@ fn cell(batch: Batch) -> Result<RunCell, ChapterError> {
 pub fn properties(designs: &[(&str, Design)]) -> Result<Table, ChapterError> {
     let mut rows = Vec::new();
     for &(name, design) in designs {
-        // 引き継ぎは A が落ちる実行で、二重取得と更新の消失は A が止まる実行で調べる。
+        // 引き継ぎは A が落ちる実行で、ほかは A が止まる実行で調べる。
         let crash = Batch::new(design, Fault::Crash).search()?.report;
         let pause = Batch::new(design, Fault::Pause).search()?.report;
 
@@ -57,6 +58,7 @@ pub fn properties(designs: &[(&str, Design)]) -> Result<Table, ChapterError> {
         let stuck = crash.path(Outcome::Stuck.property()).map(|_| Status::Harmful.cell("できない"));
         // 二重取得はそれだけでは害でないので、起きても ✗ をつけない。
         let overlap = pause.path(OVERLAP).map(|_| Cell::new("起きる"));
+        let overwrite = pause.path(OVERWRITE).map(|_| Status::Harmful.cell("起きる"));
         let lost = pause.path(Outcome::Lost.property()).map(|_| Status::Harmful.cell("起きる"));
         // 止まった A を全員が待ち続ける方式でも事故は起きないが、✓ にはしない。
         let unbroken = match pause.path(Outcome::Stuck.property()) {
@@ -67,9 +69,16 @@ pub fn properties(designs: &[(&str, Design)]) -> Result<Table, ChapterError> {
             name.to_owned(),
             stuck.map_or(crash.cell("できる"), |cell| cell.to_string()),
             overlap.map_or(unbroken.clone(), |cell| cell.to_string()),
+            overwrite.map_or(unbroken.clone(), |cell| cell.to_string()),
             lost.map_or(unbroken, |cell| cell.to_string()),
         ]);
     }
-    let header = ["方式", "クラッシュ時の引き継ぎ", "停止時の二重取得", "停止時の更新の消失"];
+    let header = [
+        "方式",
+        "クラッシュ時の引き継ぎ",
+        "二重取得",
+        "古い持ち主の上書き",
+        HarmKind::LostUpdate.word(),
+    ];
     Ok(Table::of(header, rows))
 }
