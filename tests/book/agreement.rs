@@ -218,7 +218,7 @@ fn every_provenance_has_its_evidence() -> Result<()> {
         }
         match provenance {
             Provenance::Recording => assert!(
-                // 第 11 章は、テストの中で SQLite を動かす。
+                // 第 13 章は、テストの中で SQLite を動かす。
                 is_recorded
                     || key == "conditional-write::zombie"
                     || links_to_a_recording(item, &library),

@@ -58,7 +58,7 @@ for (const screen of [screenOf(1280, 500), SMALL_PHONE]) {
     `目次は今の部と章だけが開き、スクリプトなしでもキーボードでたどれる(幅 ${width})`,
     { ...NO_SCRIPT, ...screenOf(width) },
     async (page, t) => {
-      // 第 III 部にある、第 14 章の続きのページを開く。
+      // 第 III 部にある、第 16 章の続きのページを開く。
       await page.goto("consensus_raft.html");
       const title = await rectOf(page.locator("h1"));
       assert.ok(title.top < LOWEST_TITLE, "目次が本文を押し下げている");
@@ -70,7 +70,7 @@ for (const screen of [screenOf(1280, 500), SMALL_PHONE]) {
         const open = page.locator("#toc details[open] > summary");
         const [part, ...inner] = await open.allTextContents();
         assert.match(part, /^第 III 部 ./);
-        assert.deepEqual(inner, ["第 14 章の続きのページ"]);
+        assert.deepEqual(inner, ["第 16 章の続きのページ"]);
         const backMatter = page.locator('.toc-part:has([href="glossary.html"]) > summary');
         assert.match(await backMatter.innerText(), /^[^第]/, "巻末には、部の番号をつけない");
       });

@@ -314,7 +314,7 @@ fn the_same_worker_runs_on_redis_and_the_script_gets_a_card() -> Result<()> {
     let project = Project::new()?;
     project.cargo("catch-up 9", SUCCEEDS)?;
     project.pin("accident_10", "accident 10", FAILS)?;
-    pinning::renew_sources("crates/chapters/21-redis-lock/recorded/accident.sources")?;
+    pinning::renew_sources("crates/chapters/11-redis-lock/recorded/accident.sources")?;
     let printed = project.cargo("judge 10", FAILS)?;
     assert!(printed.contains("0 より大きいトークン"), "{printed}");
 
@@ -358,7 +358,7 @@ fn the_same_worker_runs_on_postgres_and_the_sql_is_judged() -> Result<()> {
     let printed = project.cargo("accident 11", SUCCEEDS)?;
     assert!(printed.contains("STALE"));
     project.pin("finish_11", "finish --postgres", SUCCEEDS)?;
-    Ok(pinning::renew_sources("crates/chapters/22-postgres-lease/recorded/transcripts.sources")?)
+    Ok(pinning::renew_sources("crates/chapters/12-postgres-lease/recorded/transcripts.sources")?)
 }
 
 #[test]

@@ -12,42 +12,42 @@ pub use judge::{Failure, Verdict};
 // 演習のディレクトリは `src/` の隣にあるので、パスの起点を 1 つ上にする。
 #[path = ".."]
 pub mod checks {
-    #[path = "16-availability/placement/check.rs"]
+    #[path = "18-availability/placement/check.rs"]
     pub mod availability_placement;
-    #[path = "20-calling-code/name/check.rs"]
+    #[path = "22-calling-code/name/check.rs"]
     pub mod calling_code_name;
-    #[path = "20-calling-code/order/check.rs"]
+    #[path = "22-calling-code/order/check.rs"]
     pub mod calling_code_order;
     #[path = "08-clocks/margin/check.rs"]
     pub mod clocks_margin;
-    #[path = "18-comparison/predict/check.rs"]
+    #[path = "20-comparison/predict/check.rs"]
     pub mod comparison_predict;
-    #[path = "11-conditional-write/commit/check.rs"]
+    #[path = "13-conditional-write/commit/check.rs"]
     pub mod conditional_write_commit;
-    #[path = "11-conditional-write/refused/check.rs"]
+    #[path = "13-conditional-write/refused/check.rs"]
     pub mod conditional_write_refused;
-    #[path = "14-consensus/commit/check.rs"]
+    #[path = "16-consensus/commit/check.rs"]
     pub mod consensus_commit;
-    #[path = "14-consensus/vote/check.rs"]
+    #[path = "16-consensus/vote/check.rs"]
     pub mod consensus_vote;
     #[path = "10-explore/shrink/check.rs"]
     pub mod explore_shrink;
     #[path = "09-idempotency/key/check.rs"]
     pub mod idempotency_key;
-    #[path = "15-leader-election/lease-needed/check.rs"]
+    #[path = "17-leader-election/lease-needed/check.rs"]
     pub mod leader_election_lease_needed;
-    #[path = "17-leaderless/read/check.rs"]
+    #[path = "19-leaderless/read/check.rs"]
     pub mod leaderless_read;
-    #[path = "12-lease-length/choose/check.rs"]
+    #[path = "14-lease-length/choose/check.rs"]
     pub mod lease_length_choose;
     #[path = "02-lease/predict/check.rs"]
     pub mod lease_predict;
     #[path = "01-plain-lock/stale-file/check.rs"]
     pub mod plain_lock_stale_file;
-    #[path = "21-redis-lock/verdict/check.rs"]
+    #[path = "11-redis-lock/verdict/check.rs"]
     pub mod redis_lock_verdict;
-    #[path = "13-redlock/node/check.rs"]
+    #[path = "15-redlock/node/check.rs"]
     pub mod redlock_node;
-    #[path = "13-redlock/validity/check.rs"]
+    #[path = "15-redlock/validity/check.rs"]
     pub mod redlock_validity;
 }

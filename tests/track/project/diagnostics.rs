@@ -132,7 +132,7 @@ fn prints_stand_in_the_timeline_of_the_failing_run() -> Result<()> {
 #[test]
 #[ignore = "Redis を使う"]
 fn the_five_lines_of_lua_do_what_their_comments_say() -> Result<(), String> {
-    let script = tests::root().join("crates/chapters/21-redis-lock/steps/primer.lua");
+    let script = tests::root().join("crates/chapters/11-redis-lock/steps/primer.lua");
     // スクリプトの最初の引数は、リース期間である。
     let redis = track::process::redis::Redis::launch(&script, 7)?;
     let ask = || redis.ask(track::Request::Read);

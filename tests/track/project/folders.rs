@@ -82,7 +82,7 @@ fn nobody_is_sent_to_what_they_have_passed() -> Result<()> {
     for (passed, next) in [
         (&[][..], "cargo finish に"),
         (&["finish"], "cargo exam 1"),
-        (&["exam1", "exam2", "exam3"], "第 11 章"),
+        (&["exam1", "exam2", "exam3"], "第 13 章"),
         (&["10"], "ステップ 11"),
         (&["11"], "cargo finish --postgres"),
         (&["finish-postgres"], "おわりに"),

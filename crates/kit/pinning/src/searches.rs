@@ -87,7 +87,7 @@ const FILE: &str = "explored/searches.json";
 ///     }
 /// }
 ///
-/// // 4. 図のテスト(tests/figures.rs)が探索する。大きい探索の記録のしかたは、第 13 章にならう。
+/// // 4. 図のテスト(tests/figures.rs)が探索する。大きい探索の記録のしかたは、第 15 章にならう。
 /// let search = Search::new("check-then-set clients=2", CheckThenSet, OneHolder);
 /// let record = search.result(&SearchRecords::default())?;
 /// // 反例がないときのセルは `NoCounterexample::cell` で、図は `Figure::unbroken` で作る。

@@ -290,7 +290,7 @@ impl Writer<'_> {
     /// 本文のページ `page` にある `target` へのリンク。
     /// すぐに探せる行き先には、ページ番号を添えない。
     fn link_in_text(&self, page: &str, target: &str, words: String) -> String {
-        // 同じ章の図と表は、番号で探せる。「図 14-1」も「図 14.1-1」も、第 14 章にある。
+        // 同じ章の図と表は、番号で探せる。「図 16-1」も「図 16.1-1」も、第 16 章にある。
         if let Some((chapter, _)) =
             words.strip_prefix(['図', '表']).and_then(|number| number.split_once(['.', '-']))
         {

@@ -14,7 +14,7 @@
 //! 4. `tests/browser/run pages.test.mjs` で、文字の重なり、はみ出し、コントラストを確かめる。
 //!
 //! ログの中身のような、実行して初めて分かる値は、手で書かない。
-//! `crates/chapters/14-consensus/src/narrate/logs.rs` にならって状態から SVG を作る。
+//! `crates/chapters/16-consensus/src/narrate/logs.rs` にならって状態から SVG を作る。
 //! それを `Figure::drawing` に、その実行の出どころとともに渡して固定する。
 //! 置き方と検査は、手で描いた図と同じである。
 //!

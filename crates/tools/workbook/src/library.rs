@@ -303,9 +303,11 @@ const LABS: &str = "crates/servers/labs";
 pub fn chapters(root: &Path) -> Result<BTreeMap<String, String>> {
     let mut folders = BTreeMap::from([("labs".to_owned(), LABS.to_owned())]);
     for name in files::names(&root.join(CHAPTERS))? {
-        // 名前の順なので、番号のない古いフォルダーが残っていても、番号のあるほうを選ぶ。
-        let chapter = snapshot_format::without_number(&name).to_owned();
-        folders.entry(chapter).or_insert(format!("{CHAPTERS}/{name}"));
+        let folder = format!("{CHAPTERS}/{name}");
+        // 番号をつけ直す前のフォルダーは、Git の管理の外のファイルがあると残る。
+        if root.join(&folder).join("Cargo.toml").is_file() {
+            folders.insert(snapshot_format::without_number(&name).to_owned(), folder);
+        }
     }
     folders.retain(|_, folder| root.join(folder).is_dir());
     Ok(folders)

@@ -319,7 +319,7 @@ const NINE: Step = Step {
 };
 
 const TEN: Step = Step {
-    chapter: 21,
+    chapter: 11,
     title: "Redis に載せ替える",
     page: "redis-lock",
     hints: [
@@ -339,7 +339,7 @@ const TEN: Step = Step {
 };
 
 const ELEVEN: Step = Step {
-    chapter: 22,
+    chapter: 12,
     title: "PostgreSQL に載せ替える",
     page: "postgres-lease",
     hints: [

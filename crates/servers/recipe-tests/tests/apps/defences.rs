@@ -48,7 +48,7 @@ fn every_defence_is_needed() -> Result<()> {
     orders.program = orders.program.without(", prepare_threshold=None", "")?;
     breach(orders.pgbouncer())?.context("文をプリペアしても、PgBouncer で破れない")?;
 
-    pin("19-recipes", "defences", &["外した部分", "起こしたこと", "結果"], rows)
+    pin("21-recipes", "defences", &["外した部分", "起こしたこと", "結果"], rows)
 }
 
 /// レシピ 1 の行。

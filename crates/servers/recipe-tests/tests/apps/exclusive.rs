@@ -64,7 +64,7 @@ pub(crate) fn check(language: Language) -> Result<()> {
         }
     }
     pin(
-        "19-recipes",
+        "21-recipes",
         "overlap",
         &["A の実行中に起きること", "そのあとで起動した B", "A の終了コード"],
         rows,

@@ -128,8 +128,8 @@ fn the_test_tells_the_designs_apart() -> Result<()> {
     ];
     let rows = designs.iter().map(|(name, source)| folder.row(name, source));
     let header = ["Redis のロックに足す対策", "B が先に書く", "A が先に書く"];
-    pin("20-calling-code", "designs", &header, rows.collect::<Result<_>>()?)?;
-    Ok(pinning::renew_sources("crates/chapters/20-calling-code/recorded/designs.sources")?)
+    pin("22-calling-code", "designs", &header, rows.collect::<Result<_>>()?)?;
+    Ok(pinning::renew_sources("crates/chapters/22-calling-code/recorded/designs.sources")?)
 }
 
 #[test]
@@ -210,7 +210,7 @@ fn weekly_a_worker_that_never_ends_fails_the_test() -> Result<()> {
 #[test]
 #[ignore = "サーバーが要る"]
 fn weekly_go_test_is_red_and_then_green() -> Result<()> {
-    let setup = format!("cp '{ROOT}'/crates/chapters/20-calling-code/programs/go/go.* .");
+    let setup = format!("cp '{ROOT}'/crates/chapters/22-calling-code/programs/go/go.* .");
     Folder::paste("go", "shipping.go", &setup, "go test")?.check()
 }
 

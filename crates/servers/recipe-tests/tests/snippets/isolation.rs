@@ -43,7 +43,7 @@ fn update(id: i64, stock: i64, version: i64) -> String {
 
 /// 表の行を、章の `recorded/<name>.json` に固定する。
 fn pin(name: &str, rows: &[[String; 3]]) -> Result<()> {
-    let chapter = concat!(env!("CARGO_MANIFEST_DIR"), "/../../chapters/11-conditional-write");
+    let chapter = concat!(env!("CARGO_MANIFEST_DIR"), "/../../chapters/13-conditional-write");
     Ok(pinning::pin(chapter, &format!("recorded/{name}.json"), &pinning::lines(rows)?)?)
 }
 

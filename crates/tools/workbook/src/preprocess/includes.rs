@@ -137,7 +137,7 @@ mod tests {
         for (file, name) in [
             ("files/lease.py:write", "lease.py"),
             ("../crates/chapters/04-fencing/src/store.rs:write", "src/store.rs"),
-            ("../crates/chapters/22-postgres-lease/src/postgres.sql", "postgres.sql"),
+            ("../crates/chapters/12-postgres-lease/src/postgres.sql", "postgres.sql"),
             ("../crates/kit/track/languages/rust/project/src/redis.lua", "redis.lua"),
             ("../crates/kit/track/languages/go/solutions/4/store.go", "store.go"),
             ("../crates/kit/track/languages/python/solutions/4/store.py", "src/store.py"),
@@ -150,7 +150,7 @@ mod tests {
     #[test]
     fn a_file_that_the_reader_does_not_have_gets_no_name() {
         // ステップのある章の、解答でないファイルと、ステップのない章の、解答と同じ名前のファイル。
-        for file in ["04-fencing/src/lib.rs", "13-redlock/src/lock.rs"] {
+        for file in ["04-fencing/src/lib.rs", "15-redlock/src/lock.rs"] {
             assert_eq!(named("```rust", &[&format!("../crates/chapters/{file}")]), "```rust");
         }
         assert_eq!(named("```sql", &["files/a.sql", "files/b.sql"]), "```sql");

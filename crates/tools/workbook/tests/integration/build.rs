@@ -142,3 +142,11 @@ fn a_failed_build_keeps_the_last_book() -> Result<()> {
     assert!(book.page("demo.html")?.contains("直した"));
     Ok(())
 }
+
+#[test]
+fn a_folder_left_behind_by_renumbering_hides_no_chapter() -> Result<()> {
+    let book = Fixture::demo()?;
+    book.write("crates/chapters/01-demo/tests/.DS_Store", "")?;
+    book.write("book/demo.md", "# 見本\n\n{{#timeline gc_pause 図}}\n")?;
+    book.build()
+}

@@ -48,6 +48,7 @@ impl Fixture {
         for path in THEME_FILES {
             fixture.write(path, "")?;
         }
+        fixture.write("crates/chapters/demo/Cargo.toml", "")?;
         // 章のテストが固定するのと同じ形で、スナップショットを置く。
         for item in figures_and_tables()? {
             let path = format!("crates/chapters/demo/tests/snapshots/{}.snap.data", item.0.name);

@@ -49,6 +49,6 @@ pub(crate) fn after_finish() -> String {
     match pending_exam() {
         Some(number) => format!("次は、修了課題 {number}(cargo exam {number})である。"),
         None if cache::has_passed("10") || cache::has_passed("11") => after_step(10),
-        None => "修了課題はすべて済んだ。次は、第 11 章である。".to_owned(),
+        None => "修了課題はすべて済んだ。次は、第 13 章である。".to_owned(),
     }
 }
