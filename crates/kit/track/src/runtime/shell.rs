@@ -18,7 +18,8 @@ use crate::api::program::Program;
 use crate::api::protocol::{Ms, Name, Reply, Request, Role};
 use crate::engine::{Input, Instance, Output, Setup, Subject};
 use crate::process::{self, read_line};
-use crate::{folders, relay, terminal};
+use crate::runtime::supervisor;
+use crate::{folders, terminal};
 
 const USAGE: &str = "使い方:
   cargo lockd        ロックサーバーを起動する(リース期間は 10 秒)

@@ -240,7 +240,7 @@ impl Project {
             (ExitKind::Aborted(step), output) => (step, output),
         };
         // 判定ごと止まった。別のプロセスとして動かせば、どのやりとりで止まるのかが分かる。
-        let report = match self.relay(false, &["steps", &step.to_string()], &|_| {})? {
+        let report = match self.supervise(false, &["steps", &step.to_string()], &|_| {})? {
             (ExitKind::Failed(_), report) => report,
             // 再現しなければ、止まるまでの出力を報告にする。
             _ => output + "\n✗ プログラムが異常終了したか、応答しなくなった。\n",
@@ -261,11 +261,11 @@ impl Project {
 
     /// `words` の判定を子プロセスで実行し、その結末と出力を返す。
     fn run_child(&self, words: &[&str], listener: Listener) -> io::Result<(ExitKind, String)> {
-        self.relay(self.is_linked(), words, listener)
+        self.supervise(self.is_linked(), words, listener)
     }
 
     /// [`Project::child`] を実行する。不合格の報告には、読者の出力と、ソースの場所を添える。
-    fn relay(
+    fn supervise(
         &self,
         is_linked: bool,
         words: &[&str],
