@@ -22,7 +22,7 @@ fn what_finder_and_editors_leave_is_not_copied() -> Result<()> {
     let book = book()?;
     let leftovers = [".DS_Store", "._lock.rs", ".#lock.rs", ".lock.rs.swp", "lock.rs~"];
     for name in leftovers {
-        fs::write(book.path().join(TRACK).join("project/src").join(name), b"\xff")?;
+        fs::write(book.path().join(TRACK).join("languages/rust/project/src").join(name), b"\xff")?;
     }
     let project = book.path().join("my-lock");
     write(&project.join(".DS_Store"), "")?;
