@@ -11,7 +11,8 @@ use track::Disk;
 /// ワーカーはまだないので、筋書きがリクエストを送る。
 #[test]
 fn a_crashed_holder_blocks_everyone() {
-    let mut run = Scenario::new(&plain_lock::PROGRAM).view(View::LOCK.without_tokens());
+    let view = View { shows_mistakes: true, ..View::LOCK.without_tokens() };
+    let mut run = Scenario::new(&plain_lock::PROGRAM).view(view);
     run.send(A, "ACQUIRE A");
     run.wait(2_000);
     run.crash(A);
@@ -21,13 +22,13 @@ fn a_crashed_holder_blocks_everyone() {
     run.send(B, "ACQUIRE B");
     insta::assert_snapshot!(run.timeline(), @"
     プログラム: plain_lock
-    手  秒    二重  A  B  ロック  出来事
+    手  秒    二重  A  B  ロック      出来事
     0   0                 (空き)
-    1   0           |     A       A: 取得
-    2   2           x     A       A:【故障】クラッシュ
-    3   10          x     A       B: 取得 拒否
-                                  【害】解放されない
-    4   3600        x     A       B: 取得 拒否
+    1   0           |     A 期限なし  A: 取得
+    2   2           x     A 期限なし  A:【故障】クラッシュ
+    3   10          x     A 期限なし  B: 取得 拒否
+                                      【害】解放されない
+    4   3600        x     A 期限なし  B: 取得 拒否
     結末: 【害】もういない A のロックが解放されず、誰も取得できない
     ");
     pin_figure!(run.figure("crash", "持ち主が落ちると、誰も取得できない"));
@@ -36,7 +37,8 @@ fn a_crashed_holder_blocks_everyone() {
 
 #[test]
 fn a_paused_holder_keeps_the_lock() {
-    let mut run = Scenario::new(&plain_lock::PROGRAM).view(View::LOCK.without_tokens());
+    let view = View { shows_mistakes: true, ..View::LOCK.without_tokens() };
+    let mut run = Scenario::new(&plain_lock::PROGRAM).view(view);
     run.send(A, "ACQUIRE A");
     run.wait(2_000);
     run.pause(A);
@@ -47,14 +49,14 @@ fn a_paused_holder_keeps_the_lock() {
     run.send(B, "ACQUIRE B");
     insta::assert_snapshot!(run.timeline(), @"
     プログラム: plain_lock
-    手  秒    二重  A  B  ロック  出来事
+    手  秒    二重  A  B  ロック      出来事
     0   0                 (空き)
-    1   0           |     A       A: 取得
-    2   2           :     A       A:【故障】3598 秒の停止
-    3   3600        :     A       B: 取得 拒否
-    4   3600        |     A       A: 再開
-    5   3600              (空き)  A: 解放
-    6   3600           |  B       B: 取得
+    1   0           |     A 期限なし  A: 取得
+    2   2           :     A 期限なし  A:【故障】3598 秒の停止
+    3   3600        :     A 期限なし  B: 取得 拒否
+    4   3600        |     A 期限なし  A: 再開
+    5   3600              (空き)      A: 解放
+    6   3600           |  B 期限なし  B: 取得
     結末: 3600 秒に B が引き継ぎ、持ち主は重ならなかった
     ");
     pin_figure!(run.figure("pause", "持ち主が止まっても、2 人が同時に持つことはない"));

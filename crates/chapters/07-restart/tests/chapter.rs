@@ -4,6 +4,7 @@
 
 use restart::lock::Lock;
 use restart::store::Store;
+use scenario::Tokens;
 use scenario::*;
 use track::{Disk, Reply, Request};
 
@@ -105,7 +106,8 @@ fn a_registration_survives_a_power_cut() {
 /// 電源断の代わりに、B の登録が届いていないレプリカに切り替わる。`sync` では防げない。
 #[test]
 fn a_failover_loses_a_registration() {
-    let mut run = Scenario::new(&restart::PROGRAM).ttl(10_000).view(View::STOCK);
+    let view = View { tokens: Tokens::Compared, ..View::STOCK };
+    let mut run = Scenario::new(&restart::PROGRAM).ttl(10_000).view(view);
     run.order(A, 3);
     run.before(A, Write);
     run.pause(A);
@@ -118,17 +120,22 @@ fn a_failover_loses_a_registration() {
     insta::assert_snapshot!(run.timeline(), @"
     プログラム: restart、リース期間: 10 秒
     手  秒  二重  A  B  ロック     在庫  出来事
-    0   0               (空き)     100
+    0   0               (空き)     100   在庫: 最大のトークン 0
     1   0         |     A 期限 10  100   A: 取得、トークン 1
     2   0         |     A 期限 10  100   A: 登録 -> 在庫: 読取 100
+                                         在庫: 最大のトークン 1
     3   2         :     A 期限 10  100   A:【故障】9 秒の停止
     4   10        :     (空き)     100   ロック: 失効
     5   10  !!    :  |  B 期限 20  100   B: 取得、トークン 2
     6   10  !!    :  |  B 期限 20  100   B: 登録 -> 在庫: 読取 100
+                                         在庫: 最大のトークン 2
     7   11  !!    :  |  B 期限 20  100   在庫:【故障】巻き戻りで記録を失う
+                                         在庫: 最大のトークン ?
     8   11  !!    |  |  B 期限 20  100   A: 再開
     9   11  !!    |  |  B 期限 20  97    A: 書込 97、トークン 1 -> 在庫: 受理
+                                         在庫: 最大のトークン 1
     10  12           |  B 期限 20  95    B: 書込 95、トークン 2 -> 在庫: 受理
+                                         在庫: 最大のトークン 2
                                          【害】更新の消失(9 手目の「97」)
     結末: 【害】在庫は 95 になった。正しくは 92 で、A の 3 個が消えた
     ");

@@ -45,7 +45,11 @@ fn a_crash_before_expire_never_frees_the_lock() {
 
     assert_breaks(&wrong, Property::Frees);
     assert_keeps(&right, LOCK.properties);
-    pin_figure!(Figure::timeline("two_steps", Provenance::Model, draw(&wrong, LOCK)));
+    // 送らなかったものは出来事にならないので、筋書きが落とした場所を書き添える。
+    let mut timeline = draw(&wrong, LOCK);
+    timeline.steps[1].mark(A.label(), "SETNX");
+    timeline.steps[2].mark(A.label(), "EXPIRE を送る前");
+    pin_figure!(Figure::timeline("two_steps", Provenance::Model, timeline));
 }
 
 /// A が検品している間に、管理者が解放を送る。
@@ -232,12 +236,12 @@ fn a_watchdog_keeps_the_lock_for_a_hung_job() {
 }
 
 #[track_caller]
-fn assert_breaks(story: &Trace, property: Property) {
-    let harm = story.harm(Properties::of(&[property]));
-    assert!(harm.is_some(), "{}", story.transcript(None));
+fn assert_breaks(trace: &Trace, property: Property) {
+    let harm = trace.harm(Properties::of(&[property]));
+    assert!(harm.is_some(), "{}", trace.transcript(None));
 }
 
 #[track_caller]
-fn assert_keeps(story: &Trace, properties: Properties) {
-    assert_eq!(story.harm(properties), None, "{}", story.transcript(None));
+fn assert_keeps(trace: &Trace, properties: Properties) {
+    assert_eq!(trace.harm(properties), None, "{}", trace.transcript(None));
 }

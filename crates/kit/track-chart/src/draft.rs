@@ -405,7 +405,7 @@ impl Draft {
             self.pen.fact("トークン", &or_dash(self.monitor.last_token()));
         }
 
-        // 帯を描く。期限のないことは、それが誤りである図にだけ書く。
+        // 帯を描く。期限のないことは、それを教える図にだけ書く。
         let Some(Lease { client, token, .. }) = lease else {
             self.pen.set_state(LOCK, State::idle("(空き)"));
             return;

@@ -313,6 +313,11 @@ impl Narrator {
                 Some(format!("トークンがどちらも {a} で新旧を見分けられず"))
             }
             _ if self.has_overlapped => Some("持ち主が 2 人になり".to_owned()),
+            (None, _) if worker.believes && !worker.is_unexpired => {
+                let unchecked =
+                    if worker.token.is_some() { "トークンを" } else { "持ち主を" };
+                Some(format!("在庫が{unchecked}確かめず、ロックを失った {client} も書けて"))
+            }
             _ if worker.believes && !worker.is_unexpired => {
                 Some(format!("ロックを失った {client} の書き込みも受理され"))
             }

@@ -132,7 +132,10 @@ fn a_lost_update_is_blamed_only_on_what_the_record_shows() {
     let same = "トークンがどちらも 1 で新旧を見分けられず、B の更新が消えた";
     assert_eq!(outcome([1, 1], Some(Fence::Token(1))), same);
     // 行がトークンを比べないなら、同じトークンのせいではない。
-    assert_eq!(outcome([1, 1], None), "ロックを失った A の書き込みも受理され、B の更新が消えた");
+    assert_eq!(
+        outcome([1, 1], None),
+        "在庫がトークンを確かめず、ロックを失った A も書けて、B の更新が消えた"
+    );
     let unlocked = [wrote(B, Accepted, 95), wrote(A, Accepted, 97)];
     assert_eq!(timeline(&unlocked).outcome, "受理された更新が、上書きされて消えた");
 }

@@ -66,6 +66,8 @@ impl Place {
 /// 余白の取り方。
 #[derive(Clone, Copy, PartialEq)]
 enum Spacing {
+    /// 故障の言葉も、文節ごとに自分のレーンに収める
+    Loose,
     /// ふつうに空ける
     Usual,
     /// 左の余白と、レーンの間を詰める
@@ -81,7 +83,7 @@ struct Choice {
 }
 
 /// レーンの幅に数える、1 つの段落。
-struct Paragraph<'a> {
+struct SizedParagraph<'a> {
     step: usize,
     words: &'a str,
     /// 右の空いたレーンから借りられる幅
@@ -97,10 +99,12 @@ impl Columns {
         let by_phrase =
             |spacing| lanes.clone().map(move |it| choose(it, spacing, Squeeze::Phrases));
         if !is_packed(layout) {
-            let usual = Vec::from_iter(by_phrase(Spacing::Usual));
-            let columns = Columns::new(layout, &usual, margin(layout, unit).max(LEFT));
-            if columns.right() <= room {
-                return columns;
+            for spacing in [Spacing::Loose, Spacing::Usual] {
+                let choices = Vec::from_iter(by_phrase(spacing));
+                let columns = Columns::new(layout, &choices, margin(layout, unit).max(LEFT));
+                if columns.right() <= room {
+                    return columns;
+                }
             }
         }
 
@@ -203,18 +207,20 @@ fn choices(
     let is_tight = spacing == Spacing::Tight;
     let paragraphs = paragraphs(layout, cells, index, squeeze);
     // 名前と、折れない言葉が収まらない幅は、選べない。
-    let needs =
-        paragraphs.iter().map(|it| least_width(it.words, squeeze).saturating_sub(it.borrowed));
+    let needs = paragraphs.iter().map(|it| {
+        let borrowed = if spacing == Spacing::Loose { 0 } else { it.borrowed };
+        least_width(it.words, squeeze).saturating_sub(borrowed)
+    });
     let least = needs.fold(name_room(lane, is_tight), usize::max);
 
     // 言葉に使える幅の候補と、その幅での手ごとの行の数。
     let mut rooms = BTreeSet::from([least]);
-    for Paragraph { words, borrowed, .. } in &paragraphs {
+    for SizedParagraph { words, borrowed, .. } in &paragraphs {
         rooms.extend(break_widths(words).iter().map(|width| width.saturating_sub(*borrowed)));
     }
     let lines_at = |room: usize| {
         let mut lines = vec![0; cells.len()];
-        for Paragraph { step, words, borrowed } in &paragraphs {
+        for SizedParagraph { step, words, borrowed } in &paragraphs {
             lines[*step] += fill(words, room + borrowed).len();
         }
         lines
@@ -248,7 +254,7 @@ fn paragraphs<'a>(
     cells: &'a [Cells],
     lane: usize,
     squeeze: Squeeze,
-) -> Vec<Paragraph<'a>> {
+) -> Vec<SizedParagraph<'a>> {
     let mut paragraphs = Vec::new();
     for (step, row) in cells.iter().enumerate() {
         for said in &row[lane] {
@@ -261,7 +267,7 @@ fn paragraphs<'a>(
                 }
                 borrowed = spare.right;
             }
-            paragraphs.push(Paragraph { step, words: &said.words, borrowed });
+            paragraphs.push(SizedParagraph { step, words: &said.words, borrowed });
         }
     }
     paragraphs
