@@ -352,6 +352,8 @@ fn the_same_worker_runs_on_postgres_and_the_sql_is_judged() -> Result<()> {
     assert!(project.cargo("accident 11", FAILS)?.contains("cargo catch-up 9"));
     project.cargo("catch-up 9", SUCCEEDS)?;
     assert!(!project.path(".judge/verified").exists(), "解答を判定している");
+    // 本に載せるのは、ステップ 10 を済ませた読者の見る出力である。
+    fs::write(project.path(".cargo/passed-10"), "")?;
     project.pin("accident_11", "accident 11", FAILS)?;
     project.pin("judge_11", "judge 11", FAILS)?;
     project.solve(11)?;

@@ -82,10 +82,10 @@ fn nobody_is_sent_to_what_they_have_passed() -> Result<()> {
     for (passed, next) in [
         (&[][..], "cargo finish に"),
         (&["finish"], "cargo exam 1"),
-        (&["exam1", "exam2", "exam3"], "第 13 章"),
+        (&["exam1", "exam2", "exam3"], "第 11 章のステップ 10"),
         (&["10"], "ステップ 11"),
         (&["11"], "cargo finish --postgres"),
-        (&["finish-postgres"], "おわりに"),
+        (&["finish-postgres"], "第 III 部"),
     ] {
         for name in passed {
             fs::write(project.path(format!(".cargo/passed-{name}")), "")?;
@@ -93,6 +93,18 @@ fn nobody_is_sent_to_what_they_have_passed() -> Result<()> {
         let printed = project.cargo("judge 1", SUCCEEDS)?;
         assert!(printed.contains(next), "{printed}");
     }
+    Ok(())
+}
+
+#[test]
+#[ignore = "読者のプロジェクトをビルドする"]
+fn a_chapters_number_is_corrected_to_its_step() -> Result<()> {
+    let project = Project::in_language("python")?;
+    assert!(project.cargo("judge 12", FAILS)?.ends_with("第 12 章のステップは 11 である。\n"));
+    let correction = "第 11 章のステップは 10 である。";
+    assert!(project.cargo("hint 11", SUCCEEDS)?.contains(correction));
+    fs::write(project.path(".cargo/passed-10"), "")?;
+    assert!(!project.cargo("hint 11", SUCCEEDS)?.contains(correction));
     Ok(())
 }
 

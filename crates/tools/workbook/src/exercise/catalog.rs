@@ -150,7 +150,7 @@ mod tests {
         for name in ["fencing/last-token", "fencing", "4-1", "4", "４ー１"] {
             assert_eq!(catalog().find(name).unwrap(), "fencing/last-token");
         }
-        assert_eq!(catalog().find("13-2").unwrap(), "redlock/node");
+        assert_eq!(catalog().find("15-2").unwrap(), "redlock/node");
         for name in ["4-2", "4-0", "0-1", "99-1", ""] {
             assert!(catalog().find(name).unwrap_err().to_string().contains("という演習はない"));
         }

@@ -131,10 +131,21 @@ fn by_hand(project: &Project, words: &[&str]) -> Result<bool> {
 
 /// `word` を、1 から数えたステップの番号として読む。
 fn step_number(word: &str) -> Result<usize> {
-    match half_width(word).parse() {
-        Ok(number) if (1..=STEPS.len()).contains(&number) => Ok(number),
-        _ => Err(format!("{USAGE}\n\n{word} というステップやオプションはない。").into()),
+    let number = half_width(word).parse().unwrap_or(0);
+    // ステップ 10 からは、章の番号と合わない。`meant` は、`number` を章の番号と読んだときのステップである。
+    let meant = STEPS.iter().position(|step| step.chapter == number).map(|index| index + 1);
+    let meant = meant.filter(|step| *step != number);
+    let correction = meant.map(|step| format!("第 {number} 章のステップは {step} である。"));
+    let correction = correction.unwrap_or_default();
+    if !(1..=STEPS.len()).contains(&number) {
+        return Err(
+            format!("{USAGE}\n\n{word} というステップやオプションはない。{correction}").into()
+        );
     }
+    if meant.is_some_and(|step| !cache::has_passed(&step.to_string())) {
+        eprintln!("ステップ {number} は第 {} 章にある。{correction}", STEPS[number - 1].chapter);
+    }
+    Ok(number)
 }
 
 /// `backend` の上で動かせるように、前提を確かめてビルドする。

@@ -14,7 +14,7 @@ pub(crate) fn after_step(number: usize) -> String {
         ..=LAST if cache::has_passed(FINISH) => return after_finish(),
         ..=LAST => "プログラムは完成である。次は第 10 章で、ゴールの cargo finish に進む。",
         _ if cache::has_passed(FINISH_ON_POSTGRES) => {
-            "次は本の「おわりに」で、自分のシステムに持ち帰る。"
+            "ステップはすべて済んだ。次は第 III 部か、方式を選ぶ第 IV 部である。"
         }
         _ => "仕上げは、cargo finish --postgres である。",
     };
@@ -49,6 +49,9 @@ pub(crate) fn after_finish() -> String {
     match pending_exam() {
         Some(number) => format!("次は、修了課題 {number}(cargo exam {number})である。"),
         None if cache::has_passed("10") || cache::has_passed("11") => after_step(10),
-        None => "修了課題はすべて済んだ。次は、第 13 章である。".to_owned(),
+        None => format!(
+            "修了課題はすべて済んだ。次は、第 {} 章のステップ 10 である。",
+            STEPS[LAST].chapter
+        ),
     }
 }
