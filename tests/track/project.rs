@@ -19,7 +19,7 @@ use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use regex::Regex;
 use tempfile::TempDir;
 use tests::root;
-use track::judge::LAST;
+use track::judge::LAST_PROGRAM_STEP;
 use track::judge::exam::cost::{BASELINE, REFERENCE, syncs};
 
 /// 誤った解答と、変わった作りの正しい解答。形は、そのファイルの先頭にある。
@@ -406,7 +406,7 @@ fn weekly_wrong_solutions_fail_and_unusual_right_ones_pass() -> Result<()> {
         }
 
         // 読者と同じく、1 つずつステップを進める。誤答は、その誤りを初めて問うステップで落ちる。
-        let number = step.parse().ok().filter(|number: &usize| *number <= LAST);
+        let number = step.parse().ok().filter(|number: &usize| *number <= LAST_PROGRAM_STEP);
         let mut earlier = (1..number.unwrap_or(0)).map(|it| format!("judge {it}"));
         let line = earlier.find(|it| project.cargo(it, SUCCEEDS).is_err()).unwrap_or(line);
         let printed = project.cargo(&line, verdict == "正").context(head)?;

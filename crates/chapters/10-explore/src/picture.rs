@@ -34,7 +34,7 @@ pub fn state_graph(shop: Shop) -> Drawing {
     let Graph { end, states, edges } = graph(&shop, MOST_STATES);
     let mut words: Vec<_> =
         states.iter().enumerate().map(|(at, state)| sentence(at, state, &edges)).collect();
-    if end == StopReason::States {
+    if end == StopReason::StateLimit {
         words
             .push(format!("状態が {MOST_STATES} 個を超えたので打ち切った。この先は調べていない。"));
     }

@@ -77,7 +77,7 @@ pub struct PlacedArrow {
 
 /// 害か保護の印。
 #[derive(Clone, Debug, PartialEq)]
-pub struct PlacedEffect {
+pub struct Badge {
     /// [`Layout::lanes`] の中の位置
     pub lane: usize,
     /// 置く列。手の番号と同じ
@@ -100,13 +100,13 @@ pub struct Layout {
     /// 区間。下に敷くものが先
     pub spans: Vec<Span>,
     /// 印。手の順
-    pub points: Vec<PlacedMark>,
+    pub placed_marks: Vec<PlacedMark>,
     /// 故障の印。手の順
     pub faults: Vec<PlacedMark>,
     /// 渡ったもの。手の順
-    pub flights: Vec<PlacedArrow>,
+    pub placed_arrows: Vec<PlacedArrow>,
     /// 害と保護。手の順
-    pub badges: Vec<PlacedEffect>,
+    pub badges: Vec<Badge>,
 }
 
 impl Layout {
@@ -117,9 +117,9 @@ impl Layout {
             lanes: timeline.lanes.iter().filter(|lane| is_shown(timeline, lane)).cloned().collect(),
             times: timeline.steps.iter().map(|step| step.time).collect(),
             spans: Vec::new(),
-            points: Vec::new(),
+            placed_marks: Vec::new(),
             faults: Vec::new(),
-            flights: Vec::new(),
+            placed_arrows: Vec::new(),
             badges: Vec::new(),
         };
         // 害の印が、失われた値の区間を探すので、区間を先に作る。
@@ -132,7 +132,7 @@ impl Layout {
         }
         // 棒の途中の言葉は、印より先に置いてある。
         // 手の順に並べ直しても、同じ手の中では先のままになる。
-        layout.points.sort_by_key(|point| point.step);
+        layout.placed_marks.sort_by_key(|placed_mark| placed_mark.step);
         layout.assign_levels();
         layout
     }
@@ -151,7 +151,7 @@ impl Layout {
     }
 
     /// その列の害と保護。手の順に並んでいるので、先頭を二分探索で探す。
-    pub(crate) fn badges_at(&self, column: usize) -> impl Iterator<Item = &PlacedEffect> {
+    pub(crate) fn badges_at(&self, column: usize) -> impl Iterator<Item = &Badge> {
         let first = self.badges.partition_point(|badge| badge.step < column);
         self.badges[first..].iter().take_while(move |badge| badge.step == column)
     }
@@ -162,36 +162,39 @@ impl Layout {
     }
 
     /// 受理されて害を起こしたか、拒否されて害にならなかったか。どちらでもなければ `None`。
-    pub(crate) fn impact(&self, flight: &PlacedArrow) -> Option<Impact> {
-        let impact = match flight.verdict {
+    pub(crate) fn impact(&self, placed_arrow: &PlacedArrow) -> Option<Impact> {
+        let impact = match placed_arrow.verdict {
             Verdict::Yes => Impact::Harm,
             Verdict::No => Impact::Protection,
             Verdict::Lost | Verdict::Pending => return None,
         };
-        let is_caused = |badge: &PlacedEffect| badge.lane == flight.to && badge.impact == impact;
-        if self.badges_at(flight.step).any(is_caused) { Some(impact) } else { None }
+        let is_caused = |badge: &Badge| badge.lane == placed_arrow.to && badge.impact == impact;
+        if self.badges_at(placed_arrow.step).any(is_caused) { Some(impact) } else { None }
     }
 
     /// その列に届くもの。
     pub(crate) fn arriving(&self, column: usize) -> impl Iterator<Item = &PlacedArrow> {
-        let first = self.flights.partition_point(|flight| flight.step < column);
-        self.flights[first..].iter().take_while(move |flight| flight.step == column)
+        let first = self.placed_arrows.partition_point(|placed_arrow| placed_arrow.step < column);
+        self.placed_arrows[first..]
+            .iter()
+            .take_while(move |placed_arrow| placed_arrow.step == column)
     }
 
     /// 宛先の手前で終わるか。並ぶノードに届かないものは、届くはずだったところに丸を描く。
-    pub(crate) fn is_lost(&self, flight: &PlacedArrow) -> bool {
-        !flight.verdict.has_arrived() && self.lanes[flight.to].kind != LaneKind::Node
+    pub(crate) fn is_lost(&self, placed_arrow: &PlacedArrow) -> bool {
+        !placed_arrow.verdict.has_arrived() && self.lanes[placed_arrow.to].kind != LaneKind::Node
     }
 
     /// 遅れて届いて拒否されたものに、届いた列で添える言葉。ほかの矢印では空。
     /// 拒否されたものは宛先に何も残さないので、何が届いたのかを、送った手の言葉で繰り返す。
-    pub(crate) fn late_words(&self, flight: &PlacedArrow) -> String {
-        if flight.verdict != Verdict::No || flight.sent == flight.step {
+    pub(crate) fn late_words(&self, placed_arrow: &PlacedArrow) -> String {
+        if placed_arrow.verdict != Verdict::No || placed_arrow.sent == placed_arrow.step {
             return String::new();
         }
-        let is_sending =
-            |point: &&PlacedMark| (point.lane, point.step) == (flight.from, flight.sent);
-        let Some(PlacedMark { label, .. }) = self.points.iter().find(is_sending) else {
+        let is_sending = |placed_mark: &&PlacedMark| {
+            (placed_mark.lane, placed_mark.step) == (placed_arrow.from, placed_arrow.sent)
+        };
+        let Some(PlacedMark { label, .. }) = self.placed_marks.iter().find(is_sending) else {
             return String::new();
         };
         match label.chars().last() {
@@ -235,7 +238,7 @@ impl Layout {
             if let (LaneKind::Store, Some(span)) = (kind, bars.spans.last_mut()) {
                 span.note.clone_from(&state.note);
             } else if !state.note.is_empty() {
-                self.points.push(PlacedMark {
+                self.placed_marks.push(PlacedMark {
                     lane,
                     step: at,
                     label: state.note.clone(),
@@ -253,12 +256,13 @@ impl Layout {
     fn add_marks(&mut self, timeline: &Timeline, number: usize) {
         for mark in &timeline.steps[number].marks {
             let Some(lane) = self.lane(&mark.lane) else { continue };
-            let point =
+            let placed_mark =
                 PlacedMark { lane, step: number, label: mark.label.clone(), verdict: mark.verdict };
             if mark.is_fault {
-                self.faults.push(PlacedMark { label: timeline.fault_words(number, mark), ..point });
+                self.faults
+                    .push(PlacedMark { label: timeline.fault_words(number, mark), ..placed_mark });
             } else {
-                self.points.push(point);
+                self.placed_marks.push(placed_mark);
             }
         }
     }
@@ -268,7 +272,7 @@ impl Layout {
         for arrow in &step.arrows {
             let Some(from) = self.lane(&arrow.from) else { continue };
             let Some(to) = self.lane(&arrow.to) else { continue };
-            self.flights.push(PlacedArrow {
+            self.placed_arrows.push(PlacedArrow {
                 from,
                 to,
                 sent: arrow.sent,
@@ -283,13 +287,7 @@ impl Layout {
             let Some(lane) = self.lane(&effect.lane) else { continue };
             let erased = effect.erases.and_then(|written| self.value_span(lane, written)).cloned();
             let label = effect.label.clone();
-            self.badges.push(PlacedEffect {
-                lane,
-                step: number,
-                impact: effect.impact,
-                label,
-                erased,
-            });
+            self.badges.push(Badge { lane, step: number, impact: effect.impact, label, erased });
         }
     }
 
@@ -303,14 +301,15 @@ impl Layout {
     fn assign_levels(&mut self) {
         // 送ったレーンと手ごとの、いちばん遅く届いた手。
         let mut last_arrivals: BTreeMap<(usize, usize), usize> = BTreeMap::new();
-        for flight in &self.flights {
-            let landed = last_arrivals.entry((flight.from, flight.sent)).or_default();
-            *landed = flight.step.max(*landed);
+        for placed_arrow in &self.placed_arrows {
+            let landed = last_arrivals.entry((placed_arrow.from, placed_arrow.sent)).or_default();
+            *landed = placed_arrow.step.max(*landed);
         }
-        for flight in &mut self.flights {
+        for placed_arrow in &mut self.placed_arrows {
             // 同じレーンから先に送った手のうち、まだ届いていないものがある手を数える。
-            let earlier = last_arrivals.range((flight.from, 0)..(flight.from, flight.sent));
-            flight.level = earlier.filter(|(_, landed)| flight.sent < **landed).count();
+            let earlier =
+                last_arrivals.range((placed_arrow.from, 0)..(placed_arrow.from, placed_arrow.sent));
+            placed_arrow.level = earlier.filter(|(_, landed)| placed_arrow.sent < **landed).count();
         }
     }
 }

@@ -48,7 +48,7 @@ pub use drawing::Drawing;
 pub use escape::escape_for_display;
 pub use frames::Frame;
 pub use json::ReadError;
-pub use layout::{Layout, PlacedArrow, PlacedEffect, PlacedMark, Shape, Span};
+pub use layout::{Badge, Layout, PlacedArrow, PlacedMark, Shape, Span};
 pub use model::{
     Arrow, Bar, Effect, Impact, Lane, LaneKind, Mark, State, Stop, Timeline, TimelineStep, VERSION,
     Verdict,

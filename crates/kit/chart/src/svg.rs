@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 use unicode_width::UnicodeWidthChar;
 
-use crate::layout::{Layout, PlacedArrow, PlacedEffect, PlacedMark};
+use crate::layout::{Badge, Layout, PlacedArrow, PlacedMark};
 use crate::model::{Impact, Timeline, Verdict};
 
 /// 手の番号の見出し。「手」という用語を知らなくても読める言葉にする。
@@ -203,14 +203,14 @@ impl Canvas {
     }
 
     /// `badge` の手から見せるもの。
-    pub(crate) fn effect(&mut self, layer: Layer, badge: &PlacedEffect, drawn: &str) {
+    pub(crate) fn effect(&mut self, layer: Layer, badge: &Badge, drawn: &str) {
         self.put(layer, badge.step, &effect(badge.impact, drawn));
     }
 
     /// 害か保護の、記号と、折った言葉 `lines`。左上の角が `(x, y)` で、幅は [`badge_width`] 以上にする。
     pub(crate) fn badge(
         &mut self,
-        badge: &PlacedEffect,
+        badge: &Badge,
         lines: &[String],
         (x, y): (usize, usize),
         width: usize,

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use unicode_width::UnicodeWidthStr;
 
-use crate::layout::{Layout, PlacedEffect};
+use crate::layout::{Badge, Layout};
 use crate::model::{Arrow, Impact, Lane, LaneKind, State, Stop, Timeline, TimelineStep, Verdict};
 
 /// 表の列の幅を決める中身の、いちばん長い桁数。
@@ -186,7 +186,7 @@ fn tag(impact: Impact) -> String {
 }
 
 /// 害か保護。失われた値があれば、それも。
-fn badge_line(badge: &PlacedEffect) -> String {
+fn badge_line(badge: &Badge) -> String {
     let mut line = tag(badge.impact) + &badge.label;
     if let Some(span) = &badge.erased {
         line += &format!("({} 手目の「{}」)", span.from, span.label);

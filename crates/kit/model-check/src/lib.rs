@@ -76,7 +76,7 @@
 //!
 //! // 反例が見つかったところや、状態の数の上限でも止められる。
 //! assert_eq!(check(&Jugs, &NeverFour, 100, |broken| broken.has(0)).end, StopReason::Stopped);
-//! assert_eq!(check(&Jugs, &NeverFour, 15, |_| false).end, StopReason::States);
+//! assert_eq!(check(&Jugs, &NeverFour, 15, |_| false).end, StopReason::StateLimit);
 //! assert_eq!(check(&Jugs, &NeverFour, 16, |_| false).end, StopReason::Complete);
 //! ```
 

@@ -10,7 +10,7 @@ pub enum StopReason {
     /// 探していた性質が破れたので、止めた
     Stopped,
     /// 状態の数の上限に達した
-    States,
+    StateLimit,
 }
 
 /// [`check`](crate::check) の結果。途中で終わったときも、そこまでに見つけた反例を含む。

@@ -97,7 +97,7 @@ impl<M: Model, W: Monitor<M::Event>> Search<'_, M, W> {
                 }
                 // 新しい状態が上限からあふれたときだけ止める。ちょうど収まれば、最後まで調べる。
                 if self.report.states == limit {
-                    return StopReason::States;
+                    return StopReason::StateLimit;
                 }
                 self.add(next, Some((number, action)), depth + 1);
             }
@@ -195,7 +195,7 @@ pub fn graph<M: Model>(model: &M, limit: usize) -> Graph<M::State, M::Action> {
             // 初めて見る状態には、次の番号がつく。
             let to = *numbers.entry(next.clone()).or_insert(graph.states.len());
             if to == limit {
-                return Graph { end: StopReason::States, ..graph };
+                return Graph { end: StopReason::StateLimit, ..graph };
             }
             if to == graph.states.len() {
                 graph.states.push(next);

@@ -38,7 +38,7 @@ pub(crate) fn concluded<M: Narrate>(
     model: &M,
     report: Report<M::Action>,
 ) -> Result<Report<M::Action>, SearchError> {
-    if report.end != StopReason::States {
+    if report.end != StopReason::StateLimit {
         return Ok(report);
     }
     let mut found = format!("調べ終えたのは、{} 手までの順序である。", report.depth);

@@ -119,7 +119,7 @@ impl<M: Narrate, W: Monitor<M::Event>> Search<M, W> {
         let mut smaller = Vec::new();
         for model in models {
             let report = self.explore(model, SMALL_SEARCH);
-            if report.end == StopReason::States {
+            if report.end == StopReason::StateLimit {
                 return Err(too_large());
             }
             let paths = report.counterexamples.iter();

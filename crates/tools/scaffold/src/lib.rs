@@ -10,7 +10,7 @@ use std::{env, fs};
 
 use anyhow::{Context as _, Result, bail, ensure};
 use track::folders::{BOOK_RECORD, command_in};
-use track::judge::{LAST, STEPS};
+use track::judge::{LAST_PROGRAM_STEP, STEPS};
 use track::language::{Language, RUST};
 use track::process::Backend;
 
@@ -248,7 +248,7 @@ fn stage(root: &Path, judge: &Path, language: &Language) -> Result<()> {
 
     // 修了課題 1 は、ステップ 9 までの解答に、同僚のワーカーを重ねたものである。
     let exam = judge.join("exam1");
-    for step in 0..=LAST {
+    for step in 0..=LAST_PROGRAM_STEP {
         copy_code(&judge.join(format!("solutions/{step}")), &exam)?;
     }
     copy_code(&home(root, language).join("exam1"), &exam)?;
@@ -293,7 +293,7 @@ fn install_solutions(root: &Path, to: &Path, language: &Language) -> Result<()> 
     copy(&home.join("solutions"), to)?;
     // 修了課題 1 の筋書きと、本物のサーバーで動かす Lua と SQL は、どの言語でも同じである。
     copy(&root.join(EXAMS).join("exam1"), &to.join("exam1"))?;
-    copy_from_chapters(root, to, LAST + 1)
+    copy_from_chapters(root, to, LAST_PROGRAM_STEP + 1)
 }
 
 /// ステップ `first` から先の解答を、章のクレートから `to` の下にコピーする。

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use super::geometry::{BESIDE, GAP, Side, flying, is_crossed, is_pierced};
 use super::notes::{Anchor, Note, PLATE, Place};
-use crate::layout::{Layout, PlacedEffect, Shape};
+use crate::layout::{Badge, Layout, Shape};
 use crate::model::{LaneKind, Timeline};
 use crate::svg::{ROUND, badge_width, measure};
 
@@ -59,7 +59,7 @@ pub(super) fn columns(layout: &Layout, notes: &[Note], timeline: &Timeline) -> V
 }
 
 /// 列の [`GAP`] だけ左から、害と保護の印の左の端まで。縦の線が通るところでは、線の右へずらす。
-pub(super) fn indent(layout: &Layout, badge: &PlacedEffect) -> usize {
+pub(super) fn indent(layout: &Layout, badge: &Badge) -> usize {
     if is_crossed(layout, badge.lane, badge.step, Side::Below) { GAP + BESIDE } else { 0 }
 }
 
@@ -131,7 +131,7 @@ fn obstacle(layout: &Layout, notes: &[Note], note: &Note, step: usize) -> Option
 }
 
 /// 列 `step` に、`badge` と同じ段の印か、縦の線があれば、それが列より左に出る幅。
-fn badge_obstacle(layout: &Layout, badge: &PlacedEffect, step: usize) -> Option<usize> {
+fn badge_obstacle(layout: &Layout, badge: &Badge, step: usize) -> Option<usize> {
     let is_marked = layout.badges_at(step).any(|next| next.lane == badge.lane);
     if is_marked || is_crossed(layout, badge.lane, step, Side::Below) { Some(GAP) } else { None }
 }

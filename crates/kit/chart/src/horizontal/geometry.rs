@@ -60,23 +60,25 @@ pub(super) fn reach(kind: LaneKind) -> usize {
 }
 
 /// 送った段を、どちらの側へ離れるか。
-pub(super) fn leaves(flight: &PlacedArrow) -> Side {
-    if flight.from < flight.to { Side::Below } else { Side::Above }
+pub(super) fn leaves(placed_arrow: &PlacedArrow) -> Side {
+    if placed_arrow.from < placed_arrow.to { Side::Below } else { Side::Above }
 }
 
 /// 送った段の縁から、途中にある間の線まで。
-pub(super) fn altitude(flight: &PlacedArrow) -> usize {
-    FLIGHT + flight.level * STACK
+pub(super) fn altitude(placed_arrow: &PlacedArrow) -> usize {
+    FLIGHT + placed_arrow.level * STACK
 }
 
 /// 列 `step` で、段 `lane` の `side` の側を縦の線が通るか。
 pub(super) fn is_crossed(layout: &Layout, lane: usize, step: usize, side: Side) -> bool {
-    layout.arriving(step).any(|flight| {
-        let top = flight.from.min(flight.to);
-        let bottom = flight.from.max(flight.to);
+    layout.arriving(step).any(|placed_arrow| {
+        let top = placed_arrow.from.min(placed_arrow.to);
+        let bottom = placed_arrow.from.max(placed_arrow.to);
         match side {
             // 届かないものの線は、送った段のそばで終わる。
-            _ if layout.is_lost(flight) => flight.from == lane && leaves(flight) == side,
+            _ if layout.is_lost(placed_arrow) => {
+                placed_arrow.from == lane && leaves(placed_arrow) == side
+            }
             // 線は 2 つの段の間を通る。上の段の上側と、下の段の下側には出ない。
             Side::Above => top < lane && lane <= bottom,
             Side::Below => top <= lane && lane < bottom,
@@ -96,13 +98,13 @@ pub(super) fn is_pierced(layout: &Layout, span: &Span) -> bool {
 /// 列 `step` で、段 `lane` を出て `side` の側の途中にあるものの、いちばん大きい [`altitude`]。
 pub(super) fn flying(layout: &Layout, lane: usize, step: usize, side: Side) -> Option<usize> {
     // 届いた順に並んでいるので、もう届いたものは飛ばせる。
-    let arrived = layout.flights.partition_point(|flight| flight.step < step);
-    let is_here = |flight: &&PlacedArrow| {
+    let arrived = layout.placed_arrows.partition_point(|placed_arrow| placed_arrow.step < step);
+    let is_here = |placed_arrow: &&PlacedArrow| {
         // 送った手で届くものは、途中にある間がないので数えない。
-        let is_on_the_way = flight.sent <= step && flight.sent < flight.step;
-        is_on_the_way && flight.from == lane && leaves(flight) == side
+        let is_on_the_way = placed_arrow.sent <= step && placed_arrow.sent < placed_arrow.step;
+        is_on_the_way && placed_arrow.from == lane && leaves(placed_arrow) == side
     };
-    layout.flights[arrived..].iter().filter(is_here).map(altitude).max()
+    layout.placed_arrows[arrived..].iter().filter(is_here).map(altitude).max()
 }
 
 /// 値の下に言葉を添えるために、段 `lane` の箱を下へ伸ばす高さ。

@@ -14,7 +14,7 @@ use geometry::{BESIDE, BOX, GAP, LINE, Side, altitude, is_pierced, leaves, note_
 use notes::{Anchor, LETTER, Note, PLATE, Place, TextKind, notes};
 use rows::{ABOVE_BADGE, Rows, stacked, under};
 
-use crate::layout::{Layout, PlacedArrow, PlacedEffect, PlacedMark, Shape, Span};
+use crate::layout::{Badge, Layout, PlacedArrow, PlacedMark, Shape, Span};
 use crate::model::{Impact, LaneKind, Timeline};
 use crate::svg::{
     Align, BADGE, Canvas, DOT, Direction, HEAD_LENGTH, Layer, NOTCH, ORDER, SHAFT_GAP, badge_width,
@@ -77,15 +77,15 @@ impl<'a> Horizontal<'a> {
             self.span_shape(span);
             self.span_words(span);
         }
-        for flight in &layout.flights {
-            self.flight(flight);
+        for placed_arrow in &layout.placed_arrows {
+            self.placed_arrow(placed_arrow);
         }
         // 同じ列に 2 つ届いても、矢の先が線に隠れないように、線のすべてのあとに描く。
-        for flight in &layout.flights {
-            self.arrow_end(flight);
+        for placed_arrow in &layout.placed_arrows {
+            self.arrow_end(placed_arrow);
         }
-        for point in &layout.points {
-            self.point(point);
+        for placed_mark in &layout.placed_marks {
+            self.placed_mark(placed_mark);
         }
 
         // 段のそばの言葉と、害と保護の印。
@@ -259,7 +259,7 @@ impl<'a> Horizontal<'a> {
     }
 
     /// 害か保護の印。段の下の、言葉より外側の `row` 行目に置く。
-    fn badge(&mut self, badge: &PlacedEffect, row: usize) {
+    fn badge(&mut self, badge: &Badge, row: usize) {
         let x = self.xs[badge.step] + indent(self.layout, badge) - GAP;
         let below = self.rows.ys[badge.lane] + under(self.layout, &self.notes, badge.lane);
         let y = below + ABOVE_BADGE + row * (BADGE + ABOVE_BADGE);
@@ -271,7 +271,7 @@ impl<'a> Horizontal<'a> {
     /// 失われた値があれば、囲み、取り消し線、矢印で示す。
     ///
     /// 矢印は、印の左の縁 `edge` から、段の下の端 `below` へ引く。
-    fn mark_erased(&mut self, badge: &PlacedEffect, edge: (usize, usize), below: usize) {
+    fn mark_erased(&mut self, badge: &Badge, edge: (usize, usize), below: usize) {
         let Some(span) = &badge.erased else { return };
         let left = self.xs[span.from];
         let half = reach(self.kind(span.lane));
@@ -297,75 +297,80 @@ impl<'a> Horizontal<'a> {
         if span.shape == Shape::Box {
             return Some(self.value_position(span));
         }
-        let note = self.notes.iter().find(|Note { place, ink, .. }| {
-            place.lane == span.lane && place.step == span.from && matches!(ink, TextKind::State)
+        let note = self.notes.iter().find(|Note { place, text_kind, .. }| {
+            place.lane == span.lane
+                && place.step == span.from
+                && matches!(text_kind, TextKind::State)
         })?;
         Some(((self.x(note), self.baseline(note)), Align::Left))
     }
 
     /// 送った列の段から、届いた列の段へ。途中にある間は、送った段のすぐそばを進む。
-    fn flight(&mut self, flight: &PlacedArrow) {
-        let x = self.xs[flight.sent];
-        let end = self.xs[flight.step];
-        let (mut start, along) = self.departs(flight);
+    fn placed_arrow(&mut self, placed_arrow: &PlacedArrow) {
+        let x = self.xs[placed_arrow.sent];
+        let end = self.xs[placed_arrow.step];
+        let (mut start, along) = self.departs(placed_arrow);
         // あとの手で届くものは、届く列まで横に進む。縦の線は、その先から引く。
-        if flight.sent < flight.step {
+        if placed_arrow.sent < placed_arrow.step {
             let line = format!("M{x} {start}V{along}H{end}");
             // 封筒は、列がもっとも狭くても次の列にかからないように、送った列の近くに置く。
-            self.canvas.transit(self.layout, flight, &line, (x + NARROWEST / 3, along));
+            self.canvas.transit(self.layout, placed_arrow, &line, (x + NARROWEST / 3, along));
             start = along;
         }
         // ノードへの線は判定の丸の中心まで、ほかの線は矢じりの途中まで引く。
-        let reached = match self.kind(flight.to) {
-            LaneKind::Node => self.rows.ys[flight.to],
-            _ => leaves(flight).other().away(self.tip(flight), SHAFT_GAP),
+        let reached = match self.kind(placed_arrow.to) {
+            LaneKind::Node => self.rows.ys[placed_arrow.to],
+            _ => leaves(placed_arrow).other().away(self.tip(placed_arrow), SHAFT_GAP),
         };
-        self.canvas.line(self.layout, flight, &format!("M{end} {start}V{reached}"));
+        self.canvas.line(self.layout, placed_arrow, &format!("M{end} {start}V{reached}"));
     }
 
     /// 送った段の縁と、途中にある間の縦の位置。
-    fn departs(&self, flight: &PlacedArrow) -> (usize, usize) {
-        let side = leaves(flight);
-        let start = side.away(self.rows.ys[flight.from], reach(self.kind(flight.from)));
-        (start, side.away(start, altitude(flight)))
+    fn departs(&self, placed_arrow: &PlacedArrow) -> (usize, usize) {
+        let side = leaves(placed_arrow);
+        let start = side.away(self.rows.ys[placed_arrow.from], reach(self.kind(placed_arrow.from)));
+        (start, side.away(start, altitude(placed_arrow)))
     }
 
     /// 矢の先の縦の位置。
-    fn tip(&self, flight: &PlacedArrow) -> usize {
-        let side = leaves(flight);
-        if flight.verdict.has_arrived() {
+    fn tip(&self, placed_arrow: &PlacedArrow) -> usize {
+        let side = leaves(placed_arrow);
+        if placed_arrow.verdict.has_arrived() {
             // 届いたものは、届いた段の縁の少し手前で止める。
-            return side.other().away(self.rows.ys[flight.to], reach(self.kind(flight.to)) + 2);
+            return side
+                .other()
+                .away(self.rows.ys[placed_arrow.to], reach(self.kind(placed_arrow.to)) + 2);
         }
         // 届かないものは、送った段を離れたところで消える。添える言葉があれば、その左である。
-        let place = Place { lane: flight.from, step: flight.step, side };
+        let place = Place { lane: placed_arrow.from, step: placed_arrow.step, side };
         // 届かないものの言葉には記号がつかない(`svg::signed`)ので、元の言葉のまま探せる。
-        let is_label = |note: &&Note| note.place == place && note.words == flight.label;
+        let is_label = |note: &&Note| note.place == place && note.words == placed_arrow.label;
         if let Some(note) = self.notes.iter().find(is_label) {
             return self.baseline(note) - BASELINE;
         }
-        let (_, along) = self.departs(flight);
+        let (_, along) = self.departs(placed_arrow);
         side.away(along, LINE)
     }
 
     /// 矢の先か、届いたものの判定の丸。
-    fn arrow_end(&mut self, flight: &PlacedArrow) {
-        let heading = if flight.from < flight.to { Direction::Down } else { Direction::Up };
-        let x = self.xs[flight.step];
-        let y = self.rows.ys[flight.to];
-        match self.kind(flight.to) {
-            LaneKind::Node => self.canvas.round(self.layout, flight, heading, (x, y)),
-            _ => self.canvas.head(self.layout, flight, heading, (x, self.tip(flight))),
+    fn arrow_end(&mut self, placed_arrow: &PlacedArrow) {
+        let heading =
+            if placed_arrow.from < placed_arrow.to { Direction::Down } else { Direction::Up };
+        let x = self.xs[placed_arrow.step];
+        let y = self.rows.ys[placed_arrow.to];
+        match self.kind(placed_arrow.to) {
+            LaneKind::Node => self.canvas.round(self.layout, placed_arrow, heading, (x, y)),
+            _ => self.canvas.head(self.layout, placed_arrow, heading, (x, self.tip(placed_arrow))),
         }
     }
 
     /// 印。手を打つものでは丸、ほかでは段を横切る線になる。
-    fn point(&mut self, point: &PlacedMark) {
-        let x = self.xs[point.step];
-        let y = self.rows.ys[point.lane];
-        let drawn = match self.kind(point.lane) {
+    fn placed_mark(&mut self, placed_mark: &PlacedMark) {
+        let x = self.xs[placed_mark.step];
+        let y = self.rows.ys[placed_mark.lane];
+        let drawn = match self.kind(placed_mark.lane) {
             LaneKind::Actor => {
-                let tone = tone(self.layout.lanes[point.lane].tone);
+                let tone = tone(self.layout.lanes[placed_mark.lane].tone);
                 circle(&format!("tl-act{tone}"), x, y, DOT)
             }
             LaneKind::Service => path("tl-note", &format!("M{x} {}v{NOTCH}", y - NOTCH / 2)),
@@ -374,7 +379,7 @@ impl<'a> Horizontal<'a> {
                 path("tl-note", &format!("M{x} {}v{}", y - half, half * 2))
             }
         };
-        self.canvas.put(Layer::Words, point.step, &drawn);
+        self.canvas.put(Layer::Words, placed_mark.step, &drawn);
     }
 
     /// 段の上の稲妻と、故障の言葉 `note` の枠線。間に言葉がなければ、線でつなぐ。

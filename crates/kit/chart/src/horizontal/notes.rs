@@ -38,7 +38,7 @@ pub(super) struct Note {
     /// 段に近いほうから何行目か。0 から数える
     pub row: usize,
     pub anchor: Anchor,
-    pub ink: TextKind,
+    pub text_kind: TextKind,
     pub words: String,
 }
 
@@ -57,17 +57,17 @@ pub(super) enum TextKind {
 
 impl Note {
     pub(super) fn is_fault(&self) -> bool {
-        matches!(self.ink, TextKind::Fault)
+        matches!(self.text_kind, TextKind::Fault)
     }
 
     /// 段の外に書く、届いたものの判定か。
     pub(super) fn is_verdict(&self) -> bool {
-        matches!(self.ink, TextKind::Verdict(_)) && self.place.side != Side::Inside
+        matches!(self.text_kind, TextKind::Verdict(_)) && self.place.side != Side::Inside
     }
 
     /// 次の列にかかってよいか。印の言葉がかかると、どちらの列の印のことかが分からない。
     pub(super) fn may_reach(&self) -> bool {
-        self.place.side == Side::Inside || !matches!(self.ink, TextKind::Mark(_))
+        self.place.side == Side::Inside || !matches!(self.text_kind, TextKind::Mark(_))
     }
 
     /// 言葉の CSS のクラス。列の真上に置く言葉は真ん中を、ほかの言葉は左端をそろえる。
@@ -76,7 +76,7 @@ impl Note {
             Anchor::Middle => "tl-label",
             Anchor::From(_) => "tl-word",
         };
-        match self.ink {
+        match self.text_kind {
             TextKind::State => "tl-word".to_owned(),
             TextKind::Fault => "tl-word tl-fault-word".to_owned(),
             TextKind::Mark(None) => label_class.to_owned(),
@@ -101,7 +101,7 @@ impl Note {
         };
         // 文字は線の上に立つので、下の側では、その高さだけ余計に離す。
         let letter = if side == Side::Below { LETTER - 1 } else { 0 };
-        let plate = match (self.ink, side) {
+        let plate = match (self.text_kind, side) {
             (TextKind::Fault, Side::Below) => PLATE + note_height(layout, lane),
             (TextKind::Fault, _) => PLATE,
             _ => 0,
@@ -121,18 +121,18 @@ pub(super) fn notes(layout: &Layout) -> Vec<Note> {
     for span in others {
         pile.add_state(span);
     }
-    for flight in &layout.flights {
-        pile.add_verdict(flight);
-        let place = Place { lane: flight.from, step: flight.step, side: Side::Above };
-        pile.put(place, 0, Anchor::Middle, TextKind::Mark(None), layout.late_words(flight));
+    for placed_arrow in &layout.placed_arrows {
+        pile.add_verdict(placed_arrow);
+        let place = Place { lane: placed_arrow.from, step: placed_arrow.step, side: Side::Above };
+        pile.put(place, 0, Anchor::Middle, TextKind::Mark(None), layout.late_words(placed_arrow));
     }
     // 同じところに印が続けば、2 つ目からは段の下に書く。
     let is_together =
         |one: &PlacedMark, next: &PlacedMark| one.lane == next.lane && one.step == next.step;
-    for together in layout.points.chunk_by(is_together) {
+    for together in layout.placed_marks.chunk_by(is_together) {
         pile.add_point(&together[0], Side::Above);
-        for point in &together[1..] {
-            pile.add_point(point, Side::Below);
+        for placed_mark in &together[1..] {
+            pile.add_point(placed_mark, Side::Below);
         }
     }
     for span in nodes {
@@ -167,7 +167,14 @@ impl NoteStack<'_> {
     }
 
     /// 段から見て、`row` 行目からあとの、まだ空いている行に置く。空の言葉は置かない。
-    fn put(&mut self, place: Place, mut row: usize, anchor: Anchor, ink: TextKind, words: String) {
+    fn put(
+        &mut self,
+        place: Place,
+        mut row: usize,
+        anchor: Anchor,
+        text_kind: TextKind,
+        words: String,
+    ) {
         if words.is_empty() {
             return;
         }
@@ -183,23 +190,23 @@ impl NoteStack<'_> {
             row += 1;
         }
         taken.insert(row);
-        self.notes.push(Note { place, row, anchor, ink, words });
+        self.notes.push(Note { place, row, anchor, text_kind, words });
     }
 
     /// 低い段では、棒の中に左から並べる。空の言葉は置かない。
-    fn put_inside(&mut self, lane: usize, step: usize, ink: TextKind, words: String) {
+    fn put_inside(&mut self, lane: usize, step: usize, text_kind: TextKind, words: String) {
         if words.is_empty() {
             return;
         }
         // 何かが届く列には、判定の丸がある。最初の言葉は、その少し右から書く。
-        let has_round = self.layout.arriving(step).any(|flight| flight.to == lane);
+        let has_round = self.layout.arriving(step).any(|placed_arrow| placed_arrow.to == lane);
         let has_bolt = self.layout.faults.iter().any(|it| (it.lane, it.step) == (lane, step));
         let first = if has_round || has_bolt { ROUND + 5 } else { PADDING };
         let place = Place { lane, step, side: Side::Inside };
         let used = self.used.entry(place).or_default();
         let beside = first.max(used.width);
         used.width = beside + measure(&words) + PADDING;
-        self.notes.push(Note { place, row: 0, anchor: Anchor::From(beside), ink, words });
+        self.notes.push(Note { place, row: 0, anchor: Anchor::From(beside), text_kind, words });
     }
 
     /// 様子の言葉。棒の左端より、わずかに内側から書く。
@@ -212,24 +219,30 @@ impl NoteStack<'_> {
     }
 
     /// 届いたものの判定。届かないものは、送った段のそばに書く。
-    fn add_verdict(&mut self, flight: &PlacedArrow) {
-        let ink = TextKind::Verdict(flight.verdict);
-        let step = flight.step;
-        if self.is_node(flight.to) {
-            return self.put_inside(flight.to, step, ink, flight.label.clone());
+    fn add_verdict(&mut self, placed_arrow: &PlacedArrow) {
+        let text_kind = TextKind::Verdict(placed_arrow.verdict);
+        let step = placed_arrow.step;
+        if self.is_node(placed_arrow.to) {
+            return self.put_inside(placed_arrow.to, step, text_kind, placed_arrow.label.clone());
         }
-        let is_lost = self.layout.is_lost(flight);
+        let is_lost = self.layout.is_lost(placed_arrow);
         // 値の箱では矢印が入ってくる側に、ほかの段では下に書く。
         let place = if is_lost {
-            Place { lane: flight.from, step, side: leaves(flight) }
-        } else if self.layout.lanes[flight.to].kind == LaneKind::Store {
-            Place { lane: flight.to, step, side: leaves(flight).other() }
+            Place { lane: placed_arrow.from, step, side: leaves(placed_arrow) }
+        } else if self.layout.lanes[placed_arrow.to].kind == LaneKind::Store {
+            Place { lane: placed_arrow.to, step, side: leaves(placed_arrow).other() }
         } else {
-            Place { lane: flight.to, step, side: Side::Below }
+            Place { lane: placed_arrow.to, step, side: Side::Below }
         };
         // 途中で消える矢印のために、1 行を空けておく。
         let min_row = if is_lost { 1 } else { 0 };
-        self.put(place, min_row, Anchor::From(BESIDE), ink, signed(flight.verdict, &flight.label));
+        self.put(
+            place,
+            min_row,
+            Anchor::From(BESIDE),
+            text_kind,
+            signed(placed_arrow.verdict, &placed_arrow.label),
+        );
     }
 
     /// 同じところで起きた故障の言葉。枠で囲むので、いちばん外側に置く。
@@ -247,13 +260,13 @@ impl NoteStack<'_> {
     }
 
     /// 印の言葉。
-    fn add_point(&mut self, point: &PlacedMark, side: Side) {
-        let PlacedMark { lane, step, .. } = *point;
-        let ink = TextKind::Mark(point.verdict);
-        let label = judged(point);
+    fn add_point(&mut self, placed_mark: &PlacedMark, side: Side) {
+        let PlacedMark { lane, step, .. } = *placed_mark;
+        let text_kind = TextKind::Mark(placed_mark.verdict);
+        let label = judged(placed_mark);
         if self.is_node(lane) {
-            return self.put_inside(lane, step, ink, label);
+            return self.put_inside(lane, step, text_kind, label);
         }
-        self.put(Place { lane, step, side }, 0, Anchor::Middle, ink, label);
+        self.put(Place { lane, step, side }, 0, Anchor::Middle, text_kind, label);
     }
 }

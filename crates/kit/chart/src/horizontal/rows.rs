@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::geometry::{BOX, Side, altitude, leaves, note_height, reach};
 use super::notes::{LETTER, Note, PLATE};
-use crate::layout::{Layout, PlacedEffect, Shape};
+use crate::layout::{Badge, Layout, Shape};
 use crate::model::LaneKind;
 use crate::svg::BADGE;
 
@@ -77,10 +77,13 @@ fn extent(layout: &Layout, notes: &[Note], lane: usize, side: Side) -> usize {
             furthest = furthest.max(note.distance(layout) + letter + plate);
         }
     }
-    for flight in &layout.flights {
-        if flight.from == lane && flight.sent < flight.step && leaves(flight) == side {
+    for placed_arrow in &layout.placed_arrows {
+        if placed_arrow.from == lane
+            && placed_arrow.sent < placed_arrow.step
+            && leaves(placed_arrow) == side
+        {
             // 線に載せる封筒の分も空ける。
-            furthest = furthest.max(reach(layout.lanes[lane].kind) + altitude(flight) + 5);
+            furthest = furthest.max(reach(layout.lanes[lane].kind) + altitude(placed_arrow) + 5);
         }
     }
     furthest
@@ -93,7 +96,7 @@ pub(super) fn under(layout: &Layout, notes: &[Note], lane: usize) -> usize {
 }
 
 /// 害と保護の印を置く行と、その印。同じ段の同じ列にあるものは、下へ積む。
-pub(super) fn stacked(layout: &Layout) -> Vec<(usize, &PlacedEffect)> {
+pub(super) fn stacked(layout: &Layout) -> Vec<(usize, &Badge)> {
     let mut rows: BTreeMap<(usize, usize), usize> = BTreeMap::new();
     let mut stacked = Vec::new();
     for badge in &layout.badges {

@@ -2,7 +2,7 @@
 
 use super::columns::{BEFORE, BESIDE, Columns};
 use super::words::wrap_evenly;
-use crate::layout::{Layout, PlacedEffect, Span};
+use crate::layout::{Badge, Layout, Span};
 use crate::model::LaneKind;
 use crate::svg::{AROUND_BADGE, badge_height, badge_width};
 
@@ -13,7 +13,7 @@ const GAP: usize = 5;
 #[derive(Clone)]
 pub(super) struct Strip {
     /// まとめた印。空にはならない
-    pub badges: Vec<PlacedEffect>,
+    pub badges: Vec<Badge>,
     /// 折った言葉
     pub lines: Vec<String>,
     pub left: usize,
@@ -22,8 +22,8 @@ pub(super) struct Strip {
 
 impl Strip {
     /// 起きたレーンの右の端にそろえる。隣の棒にかかるなら右へ寄せ、それでもかかるなら 2 行に折る。
-    fn new(layout: &Layout, columns: &Columns, badges: &[PlacedEffect]) -> Strip {
-        let PlacedEffect { lane, step, label, .. } = &badges[0];
+    fn new(layout: &Layout, columns: &Columns, badges: &[Badge]) -> Strip {
+        let Badge { lane, step, label, .. } = &badges[0];
         let first = badges.iter().map(|badge| badge.lane).fold(*lane, usize::min);
         let last = badges.iter().map(|badge| badge.lane).fold(*lane, usize::max);
         let neighbour = (0..first).rfind(|other| has_actor_bar(layout, *step, *other));
@@ -57,7 +57,7 @@ impl Strip {
 
 /// 手 `step` の害と保護。
 pub(super) fn strips(layout: &Layout, columns: &Columns, step: usize) -> Vec<Strip> {
-    let badges: Vec<PlacedEffect> = layout.badges_at(step).cloned().collect();
+    let badges: Vec<Badge> = layout.badges_at(step).cloned().collect();
     let alike = badges.chunk_by(|one, next| (one.impact, &one.label) == (next.impact, &next.label));
     alike.map(|badges| Strip::new(layout, columns, badges)).collect()
 }

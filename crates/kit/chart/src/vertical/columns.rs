@@ -239,7 +239,9 @@ fn choices(
         padding -= AFTER / 2;
     }
     // 箱には左の余白がないので、そこから遅れて届くものの線は、このレーンの中を下る。
-    if !next_lends && layout.flights.iter().any(|it| it.from == index + 1 && it.sent != it.step) {
+    if !next_lends
+        && layout.placed_arrows.iter().any(|it| it.from == index + 1 && it.sent != it.step)
+    {
         padding += FLIGHT + STACK;
     }
     rooms
@@ -259,7 +261,7 @@ fn paragraphs<'a>(
     for (step, row) in cells.iter().enumerate() {
         for said in &row[lane] {
             let mut borrowed = 0;
-            if said.ink == TextKind::Fault {
+            if said.text_kind == TextKind::Fault {
                 let spare = Borrowed::at(layout, row, (step, lane), &narrowest(layout, cells));
                 let fits_left = least_width(&said.words, Squeeze::Phrases) <= spare.left;
                 if fits_left && squeeze >= Squeeze::Faults {
@@ -276,8 +278,10 @@ fn paragraphs<'a>(
 /// どう詰めても下回らない、レーンごとの幅。ほかのレーンの幅が決まる前に、借りられる幅を見積もる。
 fn narrowest(layout: &Layout, cells: &[Cells]) -> Vec<usize> {
     let width = |(index, lane): (usize, &Lane)| {
-        let own =
-            cells.iter().flat_map(|row| &row[index]).filter(|said| said.ink != TextKind::Fault);
+        let own = cells
+            .iter()
+            .flat_map(|row| &row[index])
+            .filter(|said| said.text_kind != TextKind::Fault);
         let room = own.map(|said| least_width(&said.words, Squeeze::Words)).max();
         (room.unwrap_or_default() + around(lane)).saturating_sub(AFTER + AFTER / 2)
     };

@@ -6,7 +6,7 @@ use crate::layout::{Layout, Shape, Span};
 use crate::model::LaneKind;
 
 /// 故障の言葉と、その枠の間。
-pub(super) const PLATE: usize = 3;
+pub(super) const PLATE_PADDING: usize = 3;
 
 /// 1 つの手の、1 つのレーンの故障の言葉。
 #[derive(Default)]
@@ -40,8 +40,8 @@ impl Borrowed {
         let left: usize = (0..lane).rev().take_while(is_empty).map(|it| widths[it]).sum();
         // 左は、途中にあるものの線か、左のレーンの故障の言葉が使っていることがある。
         let is_taken = is_sending(layout, step, lane)
-            || cells[..lane].iter().flatten().any(|said| said.ink == TextKind::Fault);
-        Borrowed { left: if is_taken { 0 } else { left.saturating_sub(PLATE * 2) }, right }
+            || cells[..lane].iter().flatten().any(|said| said.text_kind == TextKind::Fault);
+        Borrowed { left: if is_taken { 0 } else { left.saturating_sub(PLATE_PADDING * 2) }, right }
     }
 }
 
@@ -53,14 +53,17 @@ fn is_blank(layout: &Layout, step: usize, lane: usize) -> bool {
     };
     layout.lanes[lane].kind != LaneKind::Store
         && !layout.spans.iter().any(is_drawn)
-        && !layout.points.iter().any(|point| (point.step, point.lane) == (step, lane))
+        && !layout
+            .placed_marks
+            .iter()
+            .any(|placed_mark| (placed_mark.step, placed_mark.lane) == (step, lane))
         && !is_sending(layout, step, lane)
 }
 
 /// `lane` の送ったものが、手 `step` で途中にあるか。
 fn is_sending(layout: &Layout, step: usize, lane: usize) -> bool {
-    let mut late = layout.flights.iter().filter(|it| it.from == lane && it.sent < it.step);
-    late.any(|flight| (flight.sent..=flight.step).contains(&step))
+    let mut late = layout.placed_arrows.iter().filter(|it| it.from == lane && it.sent < it.step);
+    late.any(|placed_arrow| (placed_arrow.sent..=placed_arrow.step).contains(&step))
 }
 
 /// 手 `step` の `lane` の故障の言葉を、置ける幅で折る。
@@ -70,7 +73,7 @@ pub(super) fn plate(
     (step, lane): (usize, usize),
     places: &[Place],
 ) -> Plate {
-    let faults = || cells[lane].iter().filter(|said| said.ink == TextKind::Fault);
+    let faults = || cells[lane].iter().filter(|said| said.text_kind == TextKind::Fault);
     let Some(least) = faults().map(|it| least_width(&it.words, Squeeze::Phrases)).max() else {
         return Plate::default();
     };

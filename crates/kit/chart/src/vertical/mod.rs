@@ -17,10 +17,10 @@ use self::badges::Strip;
 use self::columns::{
     AFTER, AFTER_TIME, BEFORE, BESIDE, BESIDE_NODE, Columns, HALF, NODE, NUMBER, Place, WIDTH,
 };
-use self::faults::{PLATE, Plate};
+use self::faults::{PLATE_PADDING, Plate};
 use self::rows::{BAND, LID, LINE, Row, band_name, fault_drop, is_crossed, lifted, lowered};
 use self::words::TextKind;
-use crate::layout::{Layout, PlacedArrow, PlacedEffect, PlacedMark, Shape, Span};
+use crate::layout::{Badge, Layout, PlacedArrow, PlacedMark, Shape, Span};
 use crate::model::{Impact, LaneKind, Timeline, Verdict};
 use crate::svg::{
     Align, Canvas, DOT, Direction, HEAD_LENGTH, Layer, NOTCH, ORDER, SHAFT_GAP, bolt, circle,
@@ -118,15 +118,15 @@ impl<'a> Vertical<'a> {
         for span in &layout.spans {
             self.draw_span(span);
         }
-        for flight in &layout.flights {
-            self.draw_flight(flight);
+        for placed_arrow in &layout.placed_arrows {
+            self.draw_flight(placed_arrow);
         }
         // 同じ行に 2 つ届いても、矢の先が線に隠れないように、線のすべてのあとに描く。
-        for flight in &layout.flights {
-            self.draw_arrow_end(flight);
+        for placed_arrow in &layout.placed_arrows {
+            self.draw_arrow_end(placed_arrow);
         }
-        for point in &layout.points {
-            self.draw_point(point);
+        for placed_mark in &layout.placed_marks {
+            self.draw_point(placed_mark);
         }
 
         for step in 0..end {
@@ -264,7 +264,7 @@ impl<'a> Vertical<'a> {
     }
 
     /// 上の縁が `top` の印から、箱の中の失われた値へ上る矢印。間にほかの言葉があれば、引かない。
-    fn point_at_lost(&mut self, badge: &PlacedEffect, top: usize) {
+    fn point_at_lost(&mut self, badge: &Badge, top: usize) {
         let Some(Span { lane, from, shape: Shape::Box, .. }) = badge.erased else { return };
         let mut between = self.rows.iter().take(badge.step).skip(from + 1);
         let is_blocked =
@@ -280,7 +280,7 @@ impl<'a> Vertical<'a> {
     }
 
     /// 失われた値に取り消し線を引き、枠線で囲む。
-    fn strike_out(&mut self, badge: &PlacedEffect) {
+    fn strike_out(&mut self, badge: &Badge) {
         let Some(span) = &badge.erased else { return };
         let lane = span.lane;
 
@@ -288,7 +288,7 @@ impl<'a> Vertical<'a> {
         let (x, baseline) = self.origin(span.from, lane);
         let align = if span.shape == Shape::Box { Align::Centre } else { Align::Left };
         let lines = self.rows[span.from].lines[lane].iter().enumerate();
-        for (index, line) in lines.filter(|(_, line)| line.ink == TextKind::State) {
+        for (index, line) in lines.filter(|(_, line)| line.text_kind == TextKind::State) {
             let drawn = strike((x, baseline + index * LINE), align, &line.words);
             self.canvas.effect(Layer::Words, badge, &drawn);
         }
@@ -365,41 +365,42 @@ impl<'a> Vertical<'a> {
     }
 
     /// 送った行のレーンから、届いた行のレーンへ。途中にある間は、送ったレーンのすぐ左を下る。
-    fn draw_flight(&mut self, flight: &PlacedArrow) {
-        let goes_right = flight.from < flight.to;
-        let y = self.y(flight.step);
-        let (left_edge, right_edge) = self.edges(flight.from);
+    fn draw_flight(&mut self, placed_arrow: &PlacedArrow) {
+        let goes_right = placed_arrow.from < placed_arrow.to;
+        let y = self.y(placed_arrow.step);
+        let (left_edge, right_edge) = self.edges(placed_arrow.from);
         // 届いた行を横切る線は、送ったレーンの、宛先に近いほうの縁から引く。
         let mut start = if goes_right { right_edge } else { left_edge };
 
         // 遅れて届くものは、届いた行まで下る線を先に描き、その終わりから引く。
-        if flight.sent != flight.step {
-            let sent = self.y(flight.sent);
+        if placed_arrow.sent != placed_arrow.step {
+            let sent = self.y(placed_arrow.sent);
             // ノードの棒は太い。その縁に重ねない。
-            let wider = if self.kind(flight.from) == LaneKind::Node { NODE - HALF } else { 0 };
-            let aside = left_edge.saturating_sub(wider + FLIGHT + flight.level * STACK);
+            let wider =
+                if self.kind(placed_arrow.from) == LaneKind::Node { NODE - HALF } else { 0 };
+            let aside = left_edge.saturating_sub(wider + FLIGHT + placed_arrow.level * STACK);
             let line = format!("M{left_edge} {sent}H{aside}V{y}");
             // 封筒は、送った行の下の端の近くに置く。
-            let envelope = (aside.saturating_sub(FLIGHT), self.rows[flight.sent + 1].top - 4);
-            self.canvas.transit(self.layout, flight, &line, envelope);
+            let envelope = (aside.saturating_sub(FLIGHT), self.rows[placed_arrow.sent + 1].top - 4);
+            self.canvas.transit(self.layout, placed_arrow, &line, envelope);
             start = aside;
         }
 
         // ノードへの線は判定の丸の中心まで、ほかの線は矢じりの途中まで引く。
-        let reached = match self.kind(flight.to) {
-            LaneKind::Node => self.x(flight.to),
-            _ if goes_right => self.tip(flight) - SHAFT_GAP,
-            _ => self.tip(flight) + SHAFT_GAP,
+        let reached = match self.kind(placed_arrow.to) {
+            LaneKind::Node => self.x(placed_arrow.to),
+            _ if goes_right => self.tip(placed_arrow) - SHAFT_GAP,
+            _ => self.tip(placed_arrow) + SHAFT_GAP,
         };
-        self.canvas.line(self.layout, flight, &format!("M{start} {y}H{reached}"));
+        self.canvas.line(self.layout, placed_arrow, &format!("M{start} {y}H{reached}"));
     }
 
     /// 矢の先の横の位置。
-    fn tip(&self, flight: &PlacedArrow) -> usize {
-        let goes_right = flight.from < flight.to;
-        let sender = self.columns.places[flight.from];
-        let (left_edge, right_edge) = self.edges(flight.to);
-        match flight.verdict {
+    fn tip(&self, placed_arrow: &PlacedArrow) -> usize {
+        let goes_right = placed_arrow.from < placed_arrow.to;
+        let sender = self.columns.places[placed_arrow.from];
+        let (left_edge, right_edge) = self.edges(placed_arrow.to);
+        match placed_arrow.verdict {
             // 届かないものは、送ったレーンを離れたところで消える。
             Verdict::Lost | Verdict::Pending if goes_right => sender.right() - AFTER,
             Verdict::Lost | Verdict::Pending => sender.left.saturating_sub(BEFORE),
@@ -410,14 +411,15 @@ impl<'a> Vertical<'a> {
     }
 
     /// 矢の先か、届いたものの判定の丸。
-    fn draw_arrow_end(&mut self, flight: &PlacedArrow) {
-        let heading = if flight.from < flight.to { Direction::Right } else { Direction::Left };
-        let y = self.y(flight.step);
-        match self.kind(flight.to) {
+    fn draw_arrow_end(&mut self, placed_arrow: &PlacedArrow) {
+        let heading =
+            if placed_arrow.from < placed_arrow.to { Direction::Right } else { Direction::Left };
+        let y = self.y(placed_arrow.step);
+        match self.kind(placed_arrow.to) {
             LaneKind::Node => {
-                self.canvas.round(self.layout, flight, heading, (self.x(flight.to), y))
+                self.canvas.round(self.layout, placed_arrow, heading, (self.x(placed_arrow.to), y))
             }
-            _ => self.canvas.head(self.layout, flight, heading, (self.tip(flight), y)),
+            _ => self.canvas.head(self.layout, placed_arrow, heading, (self.tip(placed_arrow), y)),
         }
     }
 
@@ -431,22 +433,22 @@ impl<'a> Vertical<'a> {
     }
 
     /// 印。手を打つものでは丸、ほかでは棒や箱を横切る線になる。
-    fn draw_point(&mut self, point: &PlacedMark) {
-        let x = self.x(point.lane);
-        let y = self.y(point.step);
-        let tone = tone(self.layout.lanes[point.lane].tone);
-        let mark = match self.kind(point.lane) {
+    fn draw_point(&mut self, placed_mark: &PlacedMark) {
+        let x = self.x(placed_mark.lane);
+        let y = self.y(placed_mark.step);
+        let tone = tone(self.layout.lanes[placed_mark.lane].tone);
+        let mark = match self.kind(placed_mark.lane) {
             LaneKind::Band => String::new(),
             LaneKind::Actor => circle(&format!("tl-act{tone}"), x, y, DOT),
             LaneKind::Service | LaneKind::Node => {
                 path("tl-note", &format!("M{} {y}h{NOTCH}", x - NOTCH / 2))
             }
             LaneKind::Store => {
-                let Place { left, width, .. } = self.columns.places[point.lane];
+                let Place { left, width, .. } = self.columns.places[placed_mark.lane];
                 path("tl-note", &format!("M{left} {}h{width}", y - LID))
             }
         };
-        self.canvas.put(Layer::Words, point.step, &mark);
+        self.canvas.put(Layer::Words, placed_mark.step, &mark);
     }
 
     /// 言葉の 1 行目を書く位置。
@@ -492,8 +494,9 @@ impl<'a> Vertical<'a> {
             _ => ("tl-word", x, bolt(self.x(lane), *y)),
         };
         let middle = y + fault_drop(self.layout, lines, lane, step);
-        let height = words.len() * LINE + PLATE * 2;
-        let mut drawn = rect("tl-fault", left - PLATE, middle - 11, width + PLATE * 2, height);
+        let height = words.len() * LINE + PLATE_PADDING * 2;
+        let mut drawn =
+            rect("tl-fault", left - PLATE_PADDING, middle - 11, width + PLATE_PADDING * 2, height);
         for (index, line) in words.iter().enumerate() {
             drawn +=
                 &text(&format!("{class} tl-fault-word"), x, middle + BASELINE + index * LINE, line);

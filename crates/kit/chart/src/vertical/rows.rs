@@ -60,7 +60,7 @@ pub(super) fn rows(
         let mut lines = Cells::new();
         let mut faults = Vec::new();
         for (lane, place) in places.iter().enumerate() {
-            let others = cell[lane].iter().filter(|said| said.ink != TextKind::Fault);
+            let others = cell[lane].iter().filter(|said| said.text_kind != TextKind::Fault);
             lines.push(others.flat_map(|said| said.wrap(place.room)).collect());
             faults.push(plate(layout, cell, (step, lane), places));
         }
@@ -184,11 +184,11 @@ pub(super) fn is_crossed(layout: &Layout, step: usize) -> bool {
 
 /// 箱を線が突き抜けるか、箱から線が出る行で、箱の言葉を線の下へ下げる分。
 pub(super) fn lowered(layout: &Layout, lane: usize, step: usize) -> usize {
-    let pierced = layout.arriving(step).any(|flight| {
-        let first = flight.from.min(flight.to);
-        let last = flight.from.max(flight.to);
-        let passes = first < lane && lane < last && !layout.is_lost(flight);
-        flight.from == lane || passes
+    let pierced = layout.arriving(step).any(|placed_arrow| {
+        let first = placed_arrow.from.min(placed_arrow.to);
+        let last = placed_arrow.from.max(placed_arrow.to);
+        let passes = first < lane && lane < last && !layout.is_lost(placed_arrow);
+        placed_arrow.from == lane || passes
     });
     if pierced { LINE } else { 0 }
 }
@@ -204,19 +204,19 @@ pub(super) fn lifted(
     // 右隣へ届く矢の先は、長い言葉の終わりにかかる。
     let last_width = lines.last().map_or(0, |line| measure(&line.words));
     let is_long = BEFORE + BESIDE + last_width + HEADROOM > places[lane].width;
-    let is_under = layout.arriving(step).any(|flight| {
-        let goes_right = flight.from < flight.to;
+    let is_under = layout.arriving(step).any(|placed_arrow| {
+        let goes_right = placed_arrow.from < placed_arrow.to;
         // 届かないものは、送ったレーンのすぐ隣で消える。
-        if layout.is_lost(flight) {
+        if layout.is_lost(placed_arrow) {
             let sender = if goes_right { lane } else { lane + 1 };
-            return flight.from == sender;
+            return placed_arrow.from == sender;
         }
         // ノードに届く矢じりは、言葉にかからない。
-        if layout.lanes[flight.to].kind == LaneKind::Node {
+        if layout.lanes[placed_arrow.to].kind == LaneKind::Node {
             return false;
         }
         // 言葉は棒の右にあるので、右からこのレーンへ届く矢の先は、いつも言葉の下に来る。
-        if goes_right { flight.to == lane + 1 && is_long } else { flight.to == lane }
+        if goes_right { placed_arrow.to == lane + 1 && is_long } else { placed_arrow.to == lane }
     });
     if is_under { TIP } else { 0 }
 }

@@ -16,7 +16,7 @@ pub(super) struct Paragraph {
     pub words: String,
     /// 印や矢印の判定。判定のない言葉では `None`
     pub verdict: Option<Verdict>,
-    pub ink: TextKind,
+    pub text_kind: TextKind,
 }
 
 /// 言葉の種類。
@@ -59,22 +59,38 @@ impl Paragraph {
 /// 手ごとの、折る前の言葉。1 つが 1 つの段落になる。
 pub(super) fn cells(layout: &Layout) -> Vec<Cells> {
     let mut cells = vec![vec![Vec::new(); layout.lanes.len()]; layout.end()];
-    let mut add = |step: usize, lane: usize, words: &str, verdict, ink| {
+    let mut add = |step: usize, lane: usize, words: &str, verdict, text_kind| {
         // 言葉のない印や区間は、行を取らない。
         if !words.trim().is_empty() {
-            cells[step][lane].push(Paragraph { words: words.trim().to_owned(), verdict, ink });
+            cells[step][lane].push(Paragraph {
+                words: words.trim().to_owned(),
+                verdict,
+                text_kind,
+            });
         }
     };
-    for point in &layout.points {
-        add(point.step, point.lane, &judged(point), point.verdict, TextKind::Other);
+    for placed_mark in &layout.placed_marks {
+        add(
+            placed_mark.step,
+            placed_mark.lane,
+            &judged(placed_mark),
+            placed_mark.verdict,
+            TextKind::Other,
+        );
     }
     for span in layout.spans.iter().filter(|span| span.shape != Shape::Band) {
         add(span.from, span.lane, &span.label, None, TextKind::State);
     }
-    for flight in &layout.flights {
-        add(flight.step, flight.from, &layout.late_words(flight), None, TextKind::Other);
-        let (lane, words) = flight_words(layout, flight);
-        add(flight.step, lane, &words, Some(flight.verdict), TextKind::Other);
+    for placed_arrow in &layout.placed_arrows {
+        add(
+            placed_arrow.step,
+            placed_arrow.from,
+            &layout.late_words(placed_arrow),
+            None,
+            TextKind::Other,
+        );
+        let (lane, words) = flight_words(layout, placed_arrow);
+        add(placed_arrow.step, lane, &words, Some(placed_arrow.verdict), TextKind::Other);
     }
     // 箱の値に添える言葉は、判定の下に書く。
     for span in &layout.spans {
@@ -87,12 +103,12 @@ pub(super) fn cells(layout: &Layout) -> Vec<Cells> {
 }
 
 /// 矢印の言葉を書くレーンと、その言葉。
-fn flight_words(layout: &Layout, flight: &PlacedArrow) -> (usize, String) {
-    match (layout.lanes[flight.to].kind, flight.verdict) {
-        (LaneKind::Node, _) | (_, Verdict::Yes) => (flight.to, flight.label.clone()),
+fn flight_words(layout: &Layout, placed_arrow: &PlacedArrow) -> (usize, String) {
+    match (layout.lanes[placed_arrow.to].kind, placed_arrow.verdict) {
+        (LaneKind::Node, _) | (_, Verdict::Yes) => (placed_arrow.to, placed_arrow.label.clone()),
         // 届かないものは、送ったところに書く。
-        (_, Verdict::Lost | Verdict::Pending) => (flight.from, flight.label.clone()),
-        (_, Verdict::No) => (flight.to, signed(flight.verdict, &flight.label)),
+        (_, Verdict::Lost | Verdict::Pending) => (placed_arrow.from, placed_arrow.label.clone()),
+        (_, Verdict::No) => (placed_arrow.to, signed(placed_arrow.verdict, &placed_arrow.label)),
     }
 }
 

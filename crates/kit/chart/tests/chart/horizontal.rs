@@ -160,7 +160,7 @@ fn marks_stand_on_their_lane_in_their_column() {
     each_in(Form::Horizontal, |parsed| {
         let columns = parsed.middles();
         let ys = lane_ys(parsed);
-        let points = parsed.layout.points.iter();
+        let points = parsed.layout.placed_marks.iter();
         let wanted = points.map(|point| (columns[point.step], ys[point.lane].unwrap()));
         let marks = parsed.of_classes(&["tl-act", "tl-note"]);
         let found = marks.iter().map(|mark| extent(mark).middle());
@@ -189,14 +189,14 @@ fn an_arrow_leaves_its_lane_and_heads_for_another() {
     each_in(Form::Horizontal, |parsed| {
         let columns = parsed.middles();
         let ys = lane_ys(parsed);
-        for (flight, line) in parsed.arrows() {
+        for (placed_arrow, line) in parsed.arrows() {
             // 横には、送った手の列から、届いた手の列まで進む。
-            let (start_x, start_y) = parsed.departure(flight, &line);
+            let (start_x, start_y) = parsed.departure(placed_arrow, &line);
             let (end_x, end_y) = *path(&line).last().unwrap();
-            assert_eq!((start_x, end_x), (columns[flight.sent], columns[flight.step]));
+            assert_eq!((start_x, end_x), (columns[placed_arrow.sent], columns[placed_arrow.step]));
 
-            let from = ys[flight.from].unwrap();
-            let to = ys[flight.to].unwrap();
+            let from = ys[placed_arrow.from].unwrap();
+            let to = ys[placed_arrow.to].unwrap();
             // 縦の隔たりは、矢印の進む向きを正として測る。
             let direction = if from < to { 1 } else { -1 };
             // 段の線から棒や箱の縁までは、6 以上 15 以下である。どの範囲にも余裕を持たせる。
@@ -205,9 +205,9 @@ fn an_arrow_leaves_its_lane_and_heads_for_another() {
 
             // どこで終わるかは、宛先の種類と判定で決まる。
             let rest = (to - end_y) * direction;
-            if parsed.layout.lanes[flight.to].kind == LaneKind::Node {
+            if parsed.layout.lanes[placed_arrow.to].kind == LaneKind::Node {
                 assert_eq!(rest, 0, "{}: 丸の真ん中まで", parsed.name);
-            } else if flight.verdict == Verdict::Lost {
+            } else if placed_arrow.verdict == Verdict::Lost {
                 // 送った段に添えた言葉の高さで消え、宛先には触れない。
                 let gone = (end_y - from) * direction;
                 assert!((10..60).contains(&gone) && rest > 10, "{}: 途中まで", parsed.name);
@@ -225,14 +225,14 @@ fn an_arrowhead_points_along_its_line_to_the_lane_it_reaches() {
         let columns = parsed.middles();
         let ys = lane_ys(parsed);
         // 矢じりは矢印と同じ順に描かれる。途中で消えるものには、矢じりがない。
-        let reached = parsed.layout.flights.iter().filter(|it| it.verdict != Verdict::Lost);
-        for (flight, head) in reached.zip(parsed.of_class("tl-head")) {
+        let reached = parsed.layout.placed_arrows.iter().filter(|it| it.verdict != Verdict::Lost);
+        for (placed_arrow, head) in reached.zip(parsed.of_class("tl-head")) {
             let points = path(&head);
-            let to = ys[flight.to].unwrap();
+            let to = ys[placed_arrow.to].unwrap();
             // 矢じりは三角形で、最初の点が先端である。
             let (tip_x, tip_y) = points[0];
             let (_, base_y) = points[1];
-            assert_eq!((points.len(), tip_x), (3, columns[flight.step]), "{}", parsed.name);
+            assert_eq!((points.len(), tip_x), (3, columns[placed_arrow.step]), "{}", parsed.name);
             assert!((tip_y - to).abs() < (base_y - to).abs(), "{}", parsed.name);
         }
     });
@@ -285,21 +285,21 @@ fn a_round_with_its_verdict_stands_on_a_node_that_is_reached() {
     each_in(Form::Horizontal, |parsed| {
         let columns = parsed.middles();
         let ys = lane_ys(parsed);
-        let flights = parsed.layout.flights.iter();
-        let reached =
-            flights.filter(|flight| parsed.layout.lanes[flight.to].kind == LaneKind::Node);
+        let placed_arrows = parsed.layout.placed_arrows.iter();
+        let reached = placed_arrows
+            .filter(|placed_arrow| parsed.layout.lanes[placed_arrow.to].kind == LaneKind::Node);
         let rounds = parsed.of_class("tl-round");
-        for flight in reached {
-            let class = match flight.verdict {
+        for placed_arrow in reached {
+            let class = match placed_arrow.verdict {
                 Verdict::Yes => "tl-ok",
                 Verdict::No => "tl-ng",
                 Verdict::Lost => "tl-lost",
                 // まだ途中にあるものには、丸ではなく封筒を描く。
                 Verdict::Pending => continue,
             };
-            let at = (columns[flight.step], ys[flight.to].unwrap());
+            let at = (columns[placed_arrow.step], ys[placed_arrow.to].unwrap());
             let stands = rounds.iter().any(|it| is(it, class) && extent(it).middle() == at);
-            assert!(stands, "{}: {flight:?}", parsed.name);
+            assert!(stands, "{}: {placed_arrow:?}", parsed.name);
         }
     });
 }

@@ -20,7 +20,7 @@ fn spans(timeline: &Timeline, name: &str, shape: Shape) -> Vec<(usize, usize)> {
 fn points(timeline: &Timeline, name: &str) -> Vec<(usize, String)> {
     let layout = Layout::of(timeline);
     let here = |point: &&PlacedMark| layout.lanes[point.lane].name == name;
-    layout.points.iter().filter(here).map(|point| (point.step, point.label.clone())).collect()
+    layout.placed_marks.iter().filter(here).map(|point| (point.step, point.label.clone())).collect()
 }
 
 /// `kind` のレーン「甲」の様子が、手 1 から順に `states` になるもの。
@@ -212,14 +212,14 @@ fn a_point_keeps_all_that_its_mark_says() {
             .done();
     // 敷かれない帯は除かれるので、A がレーン 0 になる。
     let point = PlacedMark { lane: 0, step: 1, label: owned("見る"), verdict: Some(Verdict::No) };
-    assert_eq!(Layout::of(&timeline).points, [point]);
+    assert_eq!(Layout::of(&timeline).placed_marks, [point]);
 }
 
 #[test]
 fn a_flight_goes_from_where_it_was_sent_to_where_it_arrived() {
     let layout = Layout::of(&late_packet());
     // レーン 1 は A、2 は B、4 は row-42 である。A の書き込みは、B のものより遅れて届く。
-    let flight = |from, sent, step| PlacedArrow {
+    let placed_arrow = |from, sent, step| PlacedArrow {
         from,
         to: 4,
         sent,
@@ -228,20 +228,24 @@ fn a_flight_goes_from_where_it_was_sent_to_where_it_arrived() {
         label: owned("受理"),
         level: 0,
     };
-    assert_eq!(layout.flights, [flight(2, 5, 5), flight(1, 2, 6)]);
+    assert_eq!(layout.placed_arrows, [placed_arrow(2, 5, 5), placed_arrow(1, 2, 6)]);
 }
 
 /// (送ったレーン, 送った手, 届いた手) で渡るものの、ずらす分。届いた順に返す。
-fn levels(flights: &[(&str, usize, usize)]) -> Vec<usize> {
-    let last = flights.iter().map(|(.., arrived)| *arrived).max().unwrap();
+fn levels(placed_arrows: &[(&str, usize, usize)]) -> Vec<usize> {
+    let last = placed_arrows.iter().map(|(.., arrived)| *arrived).max().unwrap();
     let mut builder = blank();
     for step in 1..=last {
         builder = builder.step(0, "");
-        for (from, sent, _) in flights.iter().filter(|(.., arrived)| *arrived == step) {
+        for (from, sent, _) in placed_arrows.iter().filter(|(.., arrived)| *arrived == step) {
             builder = builder.late(from, "棚", *sent, Verdict::Yes, "");
         }
     }
-    Layout::of(&builder.done()).flights.iter().map(|flight| flight.level).collect()
+    Layout::of(&builder.done())
+        .placed_arrows
+        .iter()
+        .map(|placed_arrow| placed_arrow.level)
+        .collect()
 }
 
 #[test]
@@ -319,7 +323,7 @@ fn long(count: usize) -> Timeline {
 fn two_thousand_steps_are_laid_out_and_drawn() {
     let timeline = long(2_000);
     let layout = Layout::of(&timeline);
-    assert_eq!((layout.end(), layout.flights.len()), (2_001, 2_000));
+    assert_eq!((layout.end(), layout.placed_arrows.len()), (2_001, 2_000));
     assert_eq!(layout.spans.iter().filter(|span| span.shape == Shape::Box).count(), 2_000);
     for svg in [timeline.horizontal(), timeline.vertical()] {
         assert_eq!(svg.matches("class=\"tl-stored").count(), 2_000);

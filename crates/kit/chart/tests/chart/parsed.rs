@@ -145,16 +145,16 @@ impl<'d> Parsed<'d> {
 
     /// 渡ったものと、届いた手に描いたその線。数が合うことは、`svg.rs` のテストが確かめる。
     pub(crate) fn arrows(&self) -> impl Iterator<Item = (&PlacedArrow, Node<'_, 'd>)> {
-        self.layout.flights.iter().zip(self.of_class("tl-arrow"))
+        self.layout.placed_arrows.iter().zip(self.of_class("tl-arrow"))
     }
 
-    /// `flight` が送ったレーンを出る点。遅れて届くものは、`line` につながる途中の線をさかのぼる。
-    pub(crate) fn departure(&self, flight: &PlacedArrow, line: &Node<'_, '_>) -> (i64, i64) {
+    /// `placed_arrow` が送ったレーンを出る点。遅れて届くものは、`line` につながる途中の線をさかのぼる。
+    pub(crate) fn departure(&self, placed_arrow: &PlacedArrow, line: &Node<'_, '_>) -> (i64, i64) {
         let start = path(line)[0];
-        if flight.sent == flight.step {
+        if placed_arrow.sent == placed_arrow.step {
             return start;
         }
-        let transits = self.of_step_and_class(flight.sent, "tl-transit");
+        let transits = self.of_step_and_class(placed_arrow.sent, "tl-transit");
         transits.iter().map(path).find(|points| points.ends_with(&[start])).unwrap()[0]
     }
 

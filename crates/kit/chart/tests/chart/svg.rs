@@ -229,7 +229,7 @@ fn every_span_of_the_layout_is_drawn_once_in_the_step_where_it_begins() {
 #[test]
 fn every_point_of_the_layout_is_drawn_once_in_its_step() {
     each(|parsed| {
-        let wanted = parsed.layout.points.iter().map(|point| {
+        let wanted = parsed.layout.placed_marks.iter().map(|point| {
             let lane = &parsed.layout.lanes[point.lane];
             let tone = lane.tone.map(|tone| format!(" tl-{tone}")).unwrap_or_default();
             let class = match lane.kind {
@@ -252,7 +252,7 @@ fn every_flight_is_drawn_on_its_way_from_the_sending_step_and_with_its_end_where
     each(|parsed| {
         // 矢印ごとに、描かれるはずの部品の、手とクラスを挙げる。
         let mut wanted = Vec::new();
-        for PlacedArrow { sent, step, to, verdict, .. } in &parsed.layout.flights {
+        for PlacedArrow { sent, step, to, verdict, .. } in &parsed.layout.placed_arrows {
             // 線の終わりに描くものは、宛先の種類と判定で決まる。
             let ends: &[&str] = match (parsed.layout.lanes[*to].kind, verdict) {
                 (_, Verdict::Lost) => &["tl-round"],
@@ -338,7 +338,7 @@ fn every_point_is_told_in_its_step_with_its_sign() {
     each(|parsed| {
         let Parsed { name, layout, .. } = parsed;
         // 判定のない印では、その部分が空になり、求める言葉が減る。
-        for PlacedMark { step, label, verdict, .. } in &layout.points {
+        for PlacedMark { step, label, verdict, .. } in &layout.placed_marks {
             let sign = verdict.map(Verdict::sign).unwrap_or_default();
             assert!(is_written(parsed, *step, &format!("{label} {sign}")), "{name}: {label}");
         }
@@ -350,7 +350,7 @@ fn every_label_of_a_flight_is_told_in_the_step_where_it_arrives() {
     each(|parsed| {
         let Parsed { name, layout, .. } = parsed;
         // 拒否された矢印には、宛先がノードでなく、言葉が式でなければ、記号がつく。
-        for PlacedArrow { step, to, label, verdict, .. } in &layout.flights {
+        for PlacedArrow { step, to, label, verdict, .. } in &layout.placed_arrows {
             let is_signed = *verdict == Verdict::No && layout.lanes[*to].kind != LaneKind::Node;
             let is_worded = !label.starts_with(|it: char| it.is_ascii_digit());
             let wanted =

@@ -179,7 +179,7 @@ fn marks_stand_on_their_lane_in_their_row() {
         }
 
         // 線のあるレーンの印だけを比べる。箱のレーンには線がない。
-        let points = parsed.layout.points.iter();
+        let points = parsed.layout.placed_marks.iter();
         let wanted = points.filter_map(|point| Some((xs[point.lane]?, rows[point.step])));
         // 手を打つものの印(`tl-act`)と、高さのない横線で描く印(`tl-note`)を集める。
         let is_mark = |node: &Node<'_, '_>| {
@@ -196,12 +196,12 @@ fn marks_stand_on_their_lane_in_their_row() {
 fn an_arrow_leaves_the_row_where_it_is_sent_and_runs_level_in_the_row_where_it_arrives() {
     each_in(Form::Vertical, |parsed| {
         let rows = parsed.middles();
-        for (flight, line) in parsed.arrows() {
-            let (_, start) = parsed.departure(flight, &line);
-            assert_eq!(start, rows[flight.sent], "{}", parsed.name);
+        for (placed_arrow, line) in parsed.arrows() {
+            let (_, start) = parsed.departure(placed_arrow, &line);
+            assert_eq!(start, rows[placed_arrow.sent], "{}", parsed.name);
             // 届く行の線は、同じ高さの 2 点を結ぶ。
             let ys: Vec<i64> = path(&line).iter().map(|(_, y)| *y).collect();
-            assert_eq!(ys, [rows[flight.step]; 2], "{}", parsed.name);
+            assert_eq!(ys, [rows[placed_arrow.step]; 2], "{}", parsed.name);
         }
     });
 }
@@ -210,10 +210,12 @@ fn an_arrow_leaves_the_row_where_it_is_sent_and_runs_level_in_the_row_where_it_a
 fn a_late_arrow_comes_down_left_of_the_lane_that_sent_it() {
     each_in(Form::Vertical, |parsed| {
         let xs = lane_xs(parsed);
-        for (flight, line) in parsed.arrows().filter(|(flight, _)| flight.sent < flight.step) {
+        for (placed_arrow, line) in
+            parsed.arrows().filter(|(placed_arrow, _)| placed_arrow.sent < placed_arrow.step)
+        {
             let (x, _) = path(&line)[0];
             // 箱のレーンには線がないので、箱から出たものは比べない。
-            assert!(xs[flight.from].is_none_or(|from| x < from), "{}", parsed.name);
+            assert!(xs[placed_arrow.from].is_none_or(|from| x < from), "{}", parsed.name);
         }
     });
 }
@@ -222,18 +224,20 @@ fn a_late_arrow_comes_down_left_of_the_lane_that_sent_it() {
 fn an_arrow_that_arrives_reaches_from_bar_to_bar() {
     each_in(Form::Vertical, |parsed| {
         let xs = lane_xs(parsed);
-        for (flight, line) in parsed.arrows() {
+        for (placed_arrow, line) in parsed.arrows() {
             // 箱には棒がないので、箱を出入りする矢印は除く。届かなかった矢印も除く。
-            let (Some(from), Some(to)) = (xs[flight.from], xs[flight.to]) else { continue };
-            if matches!(flight.verdict, Verdict::Lost | Verdict::Pending) {
+            let (Some(from), Some(to)) = (xs[placed_arrow.from], xs[placed_arrow.to]) else {
+                continue;
+            };
+            if matches!(placed_arrow.verdict, Verdict::Lost | Verdict::Pending) {
                 continue;
             }
             // 線の始まりが棒の縁から離れてよいのは、1 までである。
             // 終わりは、それに矢じりの長さの 8 を足した 9 まで、宛先の棒の縁から離れてよい。
-            let (start, _) = parsed.departure(flight, &line);
+            let (start, _) = parsed.departure(placed_arrow, &line);
             let (end, _) = path(&line)[1];
-            assert!((start - from).abs() <= HALF_BAR + 1, "{}: {flight:?}", parsed.name);
-            assert!((end - to).abs() <= HALF_BAR + 9, "{}: {flight:?}", parsed.name);
+            assert!((start - from).abs() <= HALF_BAR + 1, "{}: {placed_arrow:?}", parsed.name);
+            assert!((end - to).abs() <= HALF_BAR + 9, "{}: {placed_arrow:?}", parsed.name);
         }
     });
 }
@@ -259,9 +263,9 @@ fn the_words_of_a_row_with_an_arrow_are_above_it_and_those_of_a_node_below() {
     each_in(Form::Vertical, |parsed| {
         let rows = parsed.middles();
         let xs = lane_xs(parsed);
-        for flight in &parsed.layout.flights {
-            let y = rows[flight.step];
-            for node in parsed.of_step_and_class(flight.step, "tl-word") {
+        for placed_arrow in &parsed.layout.placed_arrows {
+            let y = rows[placed_arrow.step];
+            for node in parsed.of_step_and_class(placed_arrow.step, "tl-word") {
                 let area = words(&node).area;
                 // 言葉は棒の右に書くので、すぐ左にある棒が、その言葉のレーンである。
                 let lane = xs.iter().rposition(|x| x.is_some_and(|x| x < area.left)).unwrap();

@@ -250,7 +250,7 @@ fn a_search_stops_at_the_bound() {
          LONG_SEARCH=1 cargo test -p pinning searches::a_search_stops_at_the_bound"
     );
     let graph = model_check::graph(&endless, 100);
-    assert_eq!((graph.end, graph.states.len()), (StopReason::States, 100));
+    assert_eq!((graph.end, graph.states.len()), (StopReason::StateLimit, 100));
 }
 
 #[test]

@@ -17,9 +17,9 @@ pub(crate) type Set = HashSet<u64, BuildHasherDefault<FingerprintHasher>>;
 
 /// `value` のフィンガープリント。
 pub(crate) fn of(value: &impl Hash) -> u64 {
-    let mut mixer = FingerprintHasher::default();
-    value.hash(&mut mixer);
-    mixer.finish()
+    let mut hasher = FingerprintHasher::default();
+    value.hash(&mut hasher);
+    hasher.finish()
 }
 
 /// 8 バイトずつ、掛け算の上位と下位の桁を重ねてかき混ぜる。

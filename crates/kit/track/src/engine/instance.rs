@@ -80,7 +80,7 @@ pub trait Subject {
 
     /// `check` を実行する。別のプロセスなら、その間の出力を予想で済ませ、あとでまとめて確かめる。
     /// 予想が外れていたら、予想せずに `check` をやり直すので、最後の 1 回の結果は変わらない。
-    fn hurry(&self, check: &mut dyn FnMut()) {
+    fn with_prediction(&self, check: &mut dyn FnMut()) {
         check();
     }
 

@@ -147,47 +147,54 @@ impl<'a> InstanceCache<'a> {
 
     /// 分岐した実行のためのもの。`known` の出力は知っているが、動かしているものは共有しない。
     pub(super) fn beside(&self, known: &[InstanceState]) -> InstanceCache<'a> {
-        let known = known.iter().map(|part| (part.0.key, part.clone())).collect();
+        let known = known
+            .iter()
+            .map(|instance_state| (instance_state.0.key, instance_state.clone()))
+            .collect();
         InstanceCache { known: Some(known), ..InstanceCache::new(self.subject) }
     }
 
     /// `parent` に `input` を渡したあとの状態。`parent` がなければ、新しく起動する。
     pub(super) fn feed(&mut self, parent: Option<&InstanceState>, input: Input) -> InstanceState {
         let key = fingerprint::of(&(parent, &input));
-        if let Some(part) = self.known.as_ref().and_then(|known| known.get(&key)) {
-            return part.clone();
+        if let Some(instance_state) = self.known.as_ref().and_then(|known| known.get(&key)) {
+            return instance_state.clone();
         }
 
         // 初めての列である。起動や再現の失敗も、出力の 1 つとして覚える。
         let output = self.execute(parent, &input, key).unwrap_or_else(Output::Failed);
-        let part = InstanceState(Rc::new(Node { parent: parent.cloned(), input, output, key }));
+        let instance_state =
+            InstanceState(Rc::new(Node { parent: parent.cloned(), input, output, key }));
         if let Some(known) = &mut self.known {
             if known.len() >= MOST_KNOWN {
                 known.clear();
             }
-            known.insert(key, part.clone());
+            known.insert(key, instance_state.clone());
         }
-        part
+        instance_state
     }
 
-    /// `part` に続けて `inputs` が届きそうだと知らせる([`Subject::prefetch`])。
+    /// `instance_state` に続けて `inputs` が届きそうだと知らせる([`Subject::prefetch`])。
     pub(super) fn prefetch(
         &self,
-        part: &InstanceState,
+        instance_state: &InstanceState,
         inputs: impl Iterator<Item = Input>,
     ) -> bool {
-        let earlier = part.history().into_iter().map(|node| node.input.clone());
+        let earlier = instance_state.history().into_iter().map(|node| node.input.clone());
         self.subject.prefetch(&earlier.chain(inputs).collect::<Vec<_>>())
     }
 
-    /// `part` を動かしているものを終わらせる。本物のプロセスなら `kill -9` になる。
-    pub(super) fn kill(&mut self, part: &InstanceState) {
-        drop(self.take(part));
+    /// `instance_state` を動かしているものを終わらせる。本物のプロセスなら `kill -9` になる。
+    pub(super) fn kill(&mut self, instance_state: &InstanceState) {
+        drop(self.take(instance_state));
     }
 
-    /// `part` を動かしているもの。
-    pub(super) fn instance_of(&mut self, part: &InstanceState) -> Option<&mut Box<dyn Instance>> {
-        let index = self.position(part)?;
+    /// `instance_state` を動かしているもの。
+    pub(super) fn instance_of(
+        &mut self,
+        instance_state: &InstanceState,
+    ) -> Option<&mut Box<dyn Instance>> {
+        let index = self.position(instance_state)?;
         let (_, instance) = &mut self.running[index];
         Some(instance)
     }
@@ -216,12 +223,12 @@ impl<'a> InstanceCache<'a> {
         Ok(output)
     }
 
-    /// `part` の状態にあるものを返す。動かしたままのものがなければ、同じ入力を初めから渡して作る。
-    fn revive(&mut self, part: &InstanceState) -> Result<Box<dyn Instance>, Failure> {
-        if let Some(instance) = self.take(part) {
+    /// `instance_state` の状態にあるものを返す。動かしたままのものがなければ、同じ入力を初めから渡して作る。
+    fn revive(&mut self, instance_state: &InstanceState) -> Result<Box<dyn Instance>, Failure> {
+        if let Some(instance) = self.take(instance_state) {
             return Ok(instance);
         }
-        let history = part.history();
+        let history = instance_state.history();
         let mut instance = self.spawn(&history[0].input)?;
         for node in history {
             let output = instance.feed(&node.input);
@@ -240,16 +247,16 @@ impl<'a> InstanceCache<'a> {
         }
     }
 
-    /// `part` を動かしているものを、`running` から取り出す。
-    fn take(&mut self, part: &InstanceState) -> Option<Box<dyn Instance>> {
-        let index = self.position(part)?;
+    /// `instance_state` を動かしているものを、`running` から取り出す。
+    fn take(&mut self, instance_state: &InstanceState) -> Option<Box<dyn Instance>> {
+        let index = self.position(instance_state)?;
         let (_, instance) = self.running.remove(index);
         Some(instance)
     }
 
-    /// `part` を動かしているものの、`running` の中での位置。
-    fn position(&self, part: &InstanceState) -> Option<usize> {
-        self.running.iter().position(|(key, _)| *key == part.0.key)
+    /// `instance_state` を動かしているものの、`running` の中での位置。
+    fn position(&self, instance_state: &InstanceState) -> Option<usize> {
+        self.running.iter().position(|(key, _)| *key == instance_state.0.key)
     }
 }
 

@@ -23,7 +23,7 @@ struct Entry {
     /// ここまでに出荷した個数
     shipped: u64,
     /// キャンセルしたなら、それまでに届いていた注文の数
-    arrived_at_refusal: Option<usize>,
+    orders_seen_at_cancel: Option<usize>,
 }
 
 impl Ledger {
@@ -76,7 +76,7 @@ impl Ledger {
                 order,
                 supply_at_arrival: self.supply,
                 shipped,
-                arrived_at_refusal: None,
+                orders_seen_at_cancel: None,
             });
         }
 
@@ -85,7 +85,7 @@ impl Ledger {
         entry.shipped = shipped;
         // 出荷せずに終えることが、キャンセルである。
         if event.what == EventKind::Finished && shipped == 0 {
-            entry.arrived_at_refusal.get_or_insert(arrived);
+            entry.orders_seen_at_cancel.get_or_insert(arrived);
         }
         *entry
     }
@@ -93,7 +93,7 @@ impl Ledger {
     /// `entry` の出荷が、注文か、ここまでの補充と合わなければ、そう述べる。
     fn check(&self, entry: Entry) -> Option<String> {
         let Entry { order: Order { id, quantity, .. }, shipped, .. } = entry;
-        if shipped > 0 && entry.arrived_at_refusal.is_some() {
+        if shipped > 0 && entry.orders_seen_at_cancel.is_some() {
             return Some(format!(
                 "注文 {id} は、前のワーカーが出荷せずに終えて、もうキャンセルしてある。"
             ));
@@ -123,7 +123,7 @@ impl Ledger {
         // いちばん少ない在庫を求める。
         for entry in &self.entries {
             // キャンセルのあとで届いた注文は、キャンセルの理由にならないので数えない。
-            let Some(arrived) = entry.arrived_at_refusal else { continue };
+            let Some(arrived) = entry.orders_seen_at_cancel else { continue };
             let least =
                 entry.supply_at_arrival.saturating_sub(total_shipped(&self.entries[..arrived]));
             let Order { id, quantity, .. } = entry.order;

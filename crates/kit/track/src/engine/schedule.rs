@@ -99,8 +99,10 @@ impl World {
         None
     }
 
-    /// 様子が `condition` である、最初のクライアント。
-    fn first_client(&self, condition: ProcessState) -> Option<Client> {
-        Client::ALL.into_iter().find(|client| self.conditions[*client as usize] == condition)
+    /// 様子が `process_state` である、最初のクライアント。
+    fn first_client(&self, process_state: ProcessState) -> Option<Client> {
+        Client::ALL
+            .into_iter()
+            .find(|client| self.process_states[*client as usize] == process_state)
     }
 }

@@ -232,7 +232,7 @@ impl<'a> Script<'a> {
                 )))
             }
             Action::Pause(client) | Action::Crash(client) | Action::StepClock(client, _)
-                if world.conditions[client as usize] == ProcessState::Absent =>
+                if world.process_states[client as usize] == ProcessState::Absent =>
             {
                 Err(self.absent(
                     client,

@@ -29,7 +29,7 @@ pub struct World {
     /// 添字は `client as usize`
     pub(super) workers: [Option<Worker>; Client::ALL.len()],
     /// 添字は `client as usize`。ワーカーを通さずに送るプロセスの様子も持つ
-    pub(super) conditions: [ProcessState; Client::ALL.len()],
+    pub(super) process_states: [ProcessState; Client::ALL.len()],
     /// これから届く注文
     pub(super) queue: Vec<Job>,
     /// 途中で滞っている呼び出し
@@ -49,7 +49,7 @@ pub struct World {
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(super) struct Worker {
     /// 読者のコードの状態。最後の出力が、次の呼び出しである
-    part: InstanceState,
+    instance_state: InstanceState,
     pub(super) order: Order,
     clock: LocalClock,
     /// 検品や待ちが終わり、次の呼び出しができる時刻
@@ -119,7 +119,7 @@ impl World {
             ttl: setup.ttl,
             lock_clock: LocalClock::starting(0),
             workers: Default::default(),
-            conditions: [ProcessState::Absent; Client::ALL.len()],
+            process_states: [ProcessState::Absent; Client::ALL.len()],
             queue: jobs.to_vec(),
             held: Vec::new(),
             turn: None,
@@ -179,7 +179,7 @@ impl World {
 
     /// `client` のワーカーの次の呼び出し。
     pub fn next_call(&self, client: Client) -> Option<Call> {
-        match *self.workers[client as usize].as_ref()?.part.output() {
+        match *self.workers[client as usize].as_ref()?.instance_state.output() {
             Output::Call(call) => Some(call),
             _ => None,
         }
@@ -193,7 +193,10 @@ impl World {
 
     /// `client` が止まっているか。
     pub fn is_paused(&self, client: Client) -> bool {
-        matches!(self.conditions[client as usize], ProcessState::Paused | ProcessState::Overtaken)
+        matches!(
+            self.process_states[client as usize],
+            ProcessState::Paused | ProcessState::Overtaken
+        )
     }
 
     /// 途中で滞っている呼び出しと、それを送ったプロセス。古い順に並ぶ。
@@ -297,9 +300,9 @@ impl Executor<'_, '_> {
         }
 
         let now = self.world.now;
-        let part = self.instances.feed(None, Input::Start { name: client.name(), order });
+        let instance_state = self.instances.feed(None, Input::Start { name: client.name(), order });
         self.world.workers[client as usize] = Some(Worker {
-            part,
+            instance_state,
             order,
             clock: LocalClock::starting(now),
             wake: now,
@@ -308,7 +311,7 @@ impl Executor<'_, '_> {
             cut_until: 0,
             burst: 0,
         });
-        self.world.conditions[client as usize] = ProcessState::Running;
+        self.world.process_states[client as usize] = ProcessState::Running;
         self.world.turn = Some(client);
         self.record_for(client, EventKind::Started);
         self.advance_to_visible_call(client);
@@ -378,7 +381,8 @@ impl Executor<'_, '_> {
         // 答えは先に渡す。ワーカーが時間の経過を知る手段は次の呼び出ししかないので、
         // あとで渡すのと変わらない。
         if !self.world.is_over {
-            worker.part = self.instances.feed(Some(&worker.part), Input::Answer(answer));
+            worker.instance_state =
+                self.instances.feed(Some(&worker.instance_state), Input::Answer(answer));
         }
         worker.occupy(now, duration, setup);
         self.world.workers[client as usize] = Some(worker);
@@ -421,8 +425,10 @@ impl Executor<'_, '_> {
 
     /// 次の呼び出しのないワーカーを片づける。検品や待ちの途中なら、それが終わってからにする。
     fn finish(&mut self, client: Client) {
-        let Some(Worker { part, wake, .. }) = self.worker(client).cloned() else { return };
-        if let Output::Failed(failure) = part.output() {
+        let Some(Worker { instance_state, wake, .. }) = self.worker(client).cloned() else {
+            return;
+        };
+        if let Output::Failed(failure) = instance_state.output() {
             self.end(client, EventKind::Failed(failure.clone()));
             return;
         }
@@ -432,18 +438,18 @@ impl Executor<'_, '_> {
         self.record_for(client, EventKind::Finished);
         self.remove(client);
         // 止まっている間に、ほかの注文が先に終わった。
-        for condition in &mut self.world.conditions {
-            if *condition == ProcessState::Paused {
-                *condition = ProcessState::Overtaken;
+        for process_state in &mut self.world.process_states {
+            if *process_state == ProcessState::Paused {
+                *process_state = ProcessState::Overtaken;
             }
         }
     }
 
     /// `client` のプロセスを終わらせて、次の注文を受けられるようにする。
     fn remove(&mut self, client: Client) {
-        self.world.conditions[client as usize] = ProcessState::Absent;
+        self.world.process_states[client as usize] = ProcessState::Absent;
         if let Some(worker) = self.world.workers[client as usize].take() {
-            self.instances.kill(&worker.part);
+            self.instances.kill(&worker.instance_state);
         }
     }
 
@@ -453,7 +459,7 @@ impl Executor<'_, '_> {
             return;
         }
         // ワーカーのないプロセスも、あとの手で止めたり落としたりできるようにする。
-        self.world.conditions[client as usize] = ProcessState::Running;
+        self.world.process_states[client as usize] = ProcessState::Running;
         let order = self.worker(client).map(|worker| worker.order);
         self.deliver(Message { client, order, call: Call::Ask(request) }, delivery);
     }
@@ -528,9 +534,9 @@ impl Executor<'_, '_> {
     fn pause(&mut self, client: Client) {
         if self.world.is_paused(client) {
             // 追い越されていても、止まったままにしておく。何も起きないので、出来事にはしない。
-            self.world.conditions[client as usize] = ProcessState::Paused;
-        } else if self.world.conditions[client as usize] == ProcessState::Running {
-            self.world.conditions[client as usize] = ProcessState::Paused;
+            self.world.process_states[client as usize] = ProcessState::Paused;
+        } else if self.world.process_states[client as usize] == ProcessState::Running {
+            self.world.process_states[client as usize] = ProcessState::Paused;
             self.world.turn = Some(client);
             self.signal(client, Signal::Stop);
             self.record_for(client, EventKind::Paused);
@@ -540,7 +546,7 @@ impl Executor<'_, '_> {
     /// 止まっている `client` のプロセスを動かす。
     fn resume(&mut self, client: Client) {
         if self.world.is_paused(client) {
-            self.world.conditions[client as usize] = ProcessState::Running;
+            self.world.process_states[client as usize] = ProcessState::Running;
             self.world.turn = Some(client);
             self.signal(client, Signal::Continue);
             self.record_for(client, EventKind::Resumed);
@@ -550,7 +556,7 @@ impl Executor<'_, '_> {
     /// `client` のワーカーを動かしているものに、`signal` を送る。
     fn signal(&mut self, client: Client, signal: Signal) {
         if let Some(worker) = &self.world.workers[client as usize]
-            && let Some(instance) = self.instances.instance_of(&worker.part)
+            && let Some(instance) = self.instances.instance_of(&worker.instance_state)
         {
             instance.signal(signal);
         }
@@ -559,7 +565,7 @@ impl Executor<'_, '_> {
     /// `client` のプロセスを落とす。
     /// `heir` があれば、リース期間の 1 割あとに、同じ注文をそこへ届ける。
     fn crash(&mut self, client: Client, heir: Option<Client>) {
-        if self.world.conditions[client as usize] == ProcessState::Absent {
+        if self.world.process_states[client as usize] == ProcessState::Absent {
             return;
         }
         // 出来事にも再配信にも注文が要るので、ワーカーを除くのは最後にする。

@@ -9,7 +9,7 @@ use crate::judge::explore::long_run;
 use crate::judge::explore::server_walk;
 use crate::judge::spec::rule::Rule;
 use crate::judge::step::{Pace, Step};
-use crate::judge::step_table::{EXPLORED, LAST, STEPS};
+use crate::judge::step_table::{EXPLORED, LAST_PROGRAM_STEP, STEPS};
 use crate::judge::verdict::{Judged, Verdict};
 
 /// ステップの 1 つの探索で試す実行の数の上限。呼び出しの多いワーカーでも、読者を待たせない。
@@ -97,7 +97,7 @@ impl Step {
         }
 
         let mut result = Ok(Coverage::default());
-        subject.hurry(&mut || result = self.try_workers(subject, coverage.clone()));
+        subject.with_prediction(&mut || result = self.try_workers(subject, coverage.clone()));
         result
     }
 
@@ -218,7 +218,7 @@ pub fn explore(
     may_go_on: &dyn Fn() -> bool,
 ) -> Result<Explored, Box<Verdict>> {
     // 完成したプログラムを試すので、最後のステップの仕様に照らす。
-    let oracle = STEPS[LAST - 1].oracle(subject);
+    let oracle = STEPS[LAST_PROGRAM_STEP - 1].oracle(subject);
     let mut explored = Explored { runs: 0, is_complete: true };
     for scope in EXPLORED.iter().filter(|scope| bound <= scope.bound) {
         let outcome = confirmed(subject, scope.search(oracle, bound, may_go_on))?;

@@ -17,7 +17,7 @@ use crate::judge::explore::nemesis::VERBS;
 use crate::judge::explore::outage::cut_power;
 use crate::judge::explore::random::Random;
 use crate::judge::step::Pace;
-use crate::judge::step_table::{LAST, STEPS};
+use crate::judge::step_table::{LAST_PROGRAM_STEP, STEPS};
 use crate::judge::verdict::Verdict;
 
 /// 2 人のワーカーに起こす故障。
@@ -85,7 +85,7 @@ pub fn finish(subject: &dyn Subject, seed: u64, pace: Pace) -> Verdict {
 
         // 3 人目には、ねらいのない故障を入れる。
         let verb = random.pick(&VERBS);
-        let fault = random.pick(STEPS[LAST - 1].faults);
+        let fault = random.pick(STEPS[LAST_PROGRAM_STEP - 1].faults);
         run.start_with(third.client, third.order);
         inject_fault(&mut run, third.client, verb, fault);
         run.settle();

@@ -27,5 +27,5 @@ mod verdict;
 pub use check::{Coverage, Explored, assert_passes, explore};
 pub use finish::{finish, summary};
 pub use step::{Pace, Step};
-pub use step_table::{LAST, STEPS};
+pub use step_table::{LAST_PROGRAM_STEP, STEPS};
 pub use verdict::Verdict;

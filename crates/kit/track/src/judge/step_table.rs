@@ -21,7 +21,7 @@ use crate::process::Backend;
 pub const STEPS: [Step; 11] = [ONE, TWO, THREE, FOUR, FIVE, SIX, SEVEN, EIGHT, NINE, TEN, ELEVEN];
 
 /// [`Step::check`] で判定する、最後のステップの番号。その先は、本物のサーバーの上で判定する。
-pub const LAST: usize = 9;
+pub const LAST_PROGRAM_STEP: usize = 9;
 
 /// 本の話の注文。ほかの注文は、これを変えて作る。
 /// `inspecting` には箱の数と 1 箱の時間(ミリ秒)を、`against` には相手と個数を渡す。

@@ -109,13 +109,13 @@ impl Verdict {
     }
 
     /// プログラムが応答しないか、異常終了したか。そうなら、実行し直すたびに待たされるおそれがある。
-    pub fn has_failed(&self) -> bool {
+    pub fn has_aborted(&self) -> bool {
         matches!(self.harm, Some(Harm::Failed(_)))
     }
 
     /// 別のプロセスに結末を伝える終了コード。0 は合格で、1 は害か仕様違反である。
     pub fn exit_code(&self) -> u8 {
-        if self.has_failed() { Verdict::FAILED } else { u8::from(!self.is_sound()) }
+        if self.has_aborted() { Verdict::FAILED } else { u8::from(!self.is_sound()) }
     }
 
     /// 不合格の原因。
@@ -139,7 +139,7 @@ impl Verdict {
 
     /// 同じ手をもう一度実行する。違うことが起きたら、判定の前提が崩れているので、それを害にする。
     pub(super) fn confirm(&mut self, subject: &dyn Subject) {
-        if self.has_failed() {
+        if self.has_aborted() {
             return;
         }
         let replayed = match subject.twin() {

@@ -3,7 +3,7 @@
 //! 時間の大半は、ソケットの往復にかかる。同じ入力の列には同じ出力が返るので、
 //! 前に見た列には覚えている出力を返し、初めての入力が来たときに、そこまでの列をまとめて送る。
 //! 先の入力を予想できる判定は、[`Subject::prefetch`] で、その出力も前もって覚えさせる。
-//! [`Subject::hurry`] の間は、予想できる出力(`predictor.rs`)も、覚えていたものと同じように扱う。
+//! [`Subject::with_prediction`] の間は、予想できる出力(`predictor.rs`)も、覚えていたものと同じように扱う。
 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::net::SocketAddr;
@@ -33,7 +33,7 @@ pub struct SharedProcess {
 /// 出力を予想するか。
 #[derive(Clone, Copy, PartialEq)]
 enum Prediction {
-    /// [`Subject::hurry`] の外なので、予想しない
+    /// [`Subject::with_prediction`] の外なので、予想しない
     Off,
     On,
     /// 予想が外れた。いまの判定は捨てるので、早く終わらせる
@@ -142,7 +142,7 @@ impl Subject for SharedProcess {
         self.host().is_ok_and(|host| host.learn(inputs).is_ok())
     }
 
-    fn hurry(&self, check: &mut dyn FnMut()) {
+    fn with_prediction(&self, check: &mut dyn FnMut()) {
         if self.guessing.get() == Prediction::Off {
             self.guessing.set(Prediction::On);
             check();

@@ -27,7 +27,7 @@ use std::{fs, io};
 use crate::api::protocol::Request;
 use crate::engine::{Cause, Input, Instance, Output, Signal, Subject};
 use crate::judge::exam::{cost, shortage};
-use crate::judge::{Coverage, Explored, LAST, STEPS, Verdict, explore};
+use crate::judge::{Coverage, Explored, LAST_PROGRAM_STEP, STEPS, Verdict, explore};
 use crate::process::lines_of;
 use crate::process::watchdog::{POLL, Watchdog, allowance};
 use crate::runtime::call_site::MARK;
@@ -66,7 +66,7 @@ pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
     let Err(verdict) = result else { return Some(PASSED.into()) };
 
     // 失敗が繰り返せなければ、ここまでの出力が唯一の手がかりになる。
-    if !(verdict.has_failed() && subject.is_remote()) {
+    if !(verdict.has_aborted() && subject.is_remote()) {
         tell("forget", "");
     }
     // 書けなければ、`cargo replay` がそう知らせる。
@@ -112,7 +112,7 @@ fn check_steps(subject: &dyn Subject, numbers: &[&str]) -> Result<(), Box<Verdic
 /// 修了課題を `check` で判定し、合格したら、試したことを知らせる。
 fn check_exam(check: impl Fn() -> Result<Coverage, Box<Verdict>>) -> Result<(), Box<Verdict>> {
     tell("doing", "修了課題を判定している。");
-    tell("say", &check().map_err(|it| it.citing(&STEPS[..LAST]))?.to_string());
+    tell("say", &check().map_err(|it| it.citing(&STEPS[..LAST_PROGRAM_STEP]))?.to_string());
     tell("forget", "");
     Ok(())
 }
@@ -182,8 +182,8 @@ impl Subject for WithHeartbeat<&dyn Subject> {
         self.inner.prefetch(inputs)
     }
 
-    fn hurry(&self, check: &mut dyn FnMut()) {
-        self.inner.hurry(check);
+    fn with_prediction(&self, check: &mut dyn FnMut()) {
+        self.inner.with_prediction(check);
     }
 
     fn twin(&self) -> Option<&dyn Subject> {
@@ -210,7 +210,7 @@ pub enum ExitKind {
 #[derive(Default)]
 pub struct ChildOutput {
     /// 読者のコードの、最後の実行からあとの出力
-    pub own: String,
+    pub reader_output: String,
     /// 不合格になった実行の時系列
     pub timeline: String,
     /// 時系列に続く、空の行と結末
@@ -267,12 +267,12 @@ pub fn run(
 
     // 判定を終えた子だけが、`PASSED` か `FAILED` で終了する。
     let status = process.wait()?;
-    let ending = match status.code().and_then(|code| u8::try_from(code).ok()) {
+    let exit_kind = match status.code().and_then(|code| u8::try_from(code).ok()) {
         Some(PASSED) => ExitKind::Passed,
         Some(FAILED) => ExitKind::Failed(log.step),
         _ => ExitKind::Aborted(log.step),
     };
-    Ok((ending, ChildOutput { own: log.kept.into_iter().collect(), ..log.printed }))
+    Ok((exit_kind, ChildOutput { reader_output: log.kept.into_iter().collect(), ..log.printed }))
 }
 
 /// 子プロセスから受け取ったこと。

@@ -11,7 +11,7 @@ use track::engine::{Delivery, EventKind, Move, Run, Setup, seconds};
 use track::{Ms, Order, Verb};
 use track_chart::{Tokens, View, draw};
 
-use super::picture::Frame;
+use super::picture::Axes;
 use super::picture::Side::{Above, Below};
 use super::{Knob, ONE, Slider, SliderResult, class, seconds_knob};
 
@@ -21,7 +21,7 @@ const TICK: Ms = 50;
 const LEASE: u64 = Case::PAGE.length;
 
 /// この図の時刻は、ミリ秒で数える。
-const FRAME: Frame = Frame {
+const FRAME: Axes = Axes {
     end: 15,
     interval: 5,
     per_second: ONE,

@@ -7,12 +7,12 @@ use track::engine::Client::{A, B};
 use track::engine::{Move, Run, Setup, seconds};
 use track_chart::{Tokens, View, draw};
 
-use super::picture::Frame;
+use super::picture::Axes;
 use super::picture::Side::{Above, Below};
 use super::{ONE, Slider, SliderResult, class, seconds_knob};
 
 /// この図の時刻は、秒で数える。
-const FRAME: Frame = Frame {
+const FRAME: Axes = Axes {
     end: 70,
     interval: 10,
     per_second: 1,

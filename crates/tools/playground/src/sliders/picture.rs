@@ -3,7 +3,7 @@
 //! 本の時系列の図は、手の数と実行の長さで大きさも目盛りも変わるので、つまみを動かすと跳ねる。
 //! ここでは同じ [`Layout`] を、値によらない座標に置く。言葉も、帯の上か下の決まった側に書く。
 
-use chart::{LaneKind, Layout, PlacedEffect, PlacedMark, Shape, Span, Timeline};
+use chart::{Badge, LaneKind, Layout, PlacedMark, Shape, Span, Timeline};
 use track::engine::seconds;
 
 /// 図の幅。幅 360 px の画面の本文と同じである。単位は SVG の座標(以下同じ)。
@@ -35,7 +35,7 @@ pub(super) enum Side {
 }
 
 /// 図のうち、つまみの値によらないところ。
-pub(super) struct Frame {
+pub(super) struct Axes {
     /// 時間軸の右端と、目盛りの間隔。単位は秒
     pub(super) end: u64,
     pub(super) interval: u64,
@@ -45,12 +45,12 @@ pub(super) struct Frame {
     pub(super) marks: &'static [(&'static str, &'static str, Side)],
 }
 
-impl Frame {
+impl Axes {
     /// `timeline` の SVG。最後の手のあとも続く帯は、右端まで伸ばす。
     ///
     /// `missed` は、実行では来なかった期限の時刻である。あとどれだけで害になったかを、破線で示す。
     pub(super) fn draw(&self, timeline: &Timeline, missed: Option<u64>) -> String {
-        let picture = Picture { frame: self, layout: Layout::of(timeline) };
+        let picture = Picture { axes: self, layout: Layout::of(timeline) };
         let Layout { spans, faults, badges, .. } = &picture.layout;
         // あとに描いたものが上に重なる。
         let mut body = picture.axis();
@@ -96,20 +96,20 @@ impl Frame {
 
 /// 1 回の実行の配置と、それを置く領域。
 struct Picture<'a> {
-    frame: &'a Frame,
+    axes: &'a Axes,
     layout: Layout,
 }
 
 impl Picture<'_> {
     /// 目盛りと、レーンの線と名前。
     fn axis(&self) -> String {
-        let Frame { end, interval, per_second, .. } = self.frame;
+        let Axes { end, interval, per_second, .. } = self.axes;
         let foot = self.foot();
         // 単位と目盛りの数は、時間軸の下の、同じベースラインに並べる。
         let mut drawn =
             text("tl-name tl-dim", LEFT - 14, foot + 16, chart::TimeUnit::Seconds.word());
         for second in (0..=*end).step_by(*interval as usize) {
-            let x = self.frame.x_at(second * per_second);
+            let x = self.axes.x_at(second * per_second);
             drawn += &path("tl-rule", &format!("M{x} {TOP}V{foot}"));
             drawn += &text("tl-clock", x, foot + 16, &second.to_string());
         }
@@ -163,22 +163,22 @@ impl Picture<'_> {
         }
     }
 
-    /// [`Frame::marks`] にある印の、縦の線と言葉。
+    /// [`Axes::marks`] にある印の、縦の線と言葉。
     fn marks(&self) -> String {
         let mut drawn = String::new();
-        for point in &self.layout.points {
-            let lane = &self.layout.lanes[point.lane];
-            let Some(side) = self.frame.side(&lane.name, &point.label) else { continue };
-            let x = self.x(point.step);
-            let y = self.y(point.lane);
+        for placed_mark in &self.layout.placed_marks {
+            let lane = &self.layout.lanes[placed_mark.lane];
+            let Some(side) = self.axes.side(&lane.name, &placed_mark.label) else { continue };
+            let x = self.x(placed_mark.step);
+            let y = self.y(placed_mark.lane);
             // 線は、言葉のある側へ帯から 3 だけはみ出す。下の言葉は、文字の高さの分だけ余計に離す。
             let (top, baseline) = match side {
                 Side::Above => (y - HALF - 3, y - HALF - 6),
                 Side::Below => (y - HALF, y + HALF + 15),
             };
             drawn += &path("tl-note", &format!("M{x} {top}v{}", HALF * 2 + 3));
-            let middle = x.min(WIDTH - width(&point.label) / 2);
-            drawn += &text("tl-label", middle, baseline, &point.label);
+            let middle = x.min(WIDTH - width(&placed_mark.label) / 2);
+            drawn += &text("tl-label", middle, baseline, &placed_mark.label);
         }
         drawn
     }
@@ -196,16 +196,16 @@ impl Picture<'_> {
 
     /// 来なかった期限 `time` を示す、最初のレーンの破線と言葉。
     fn deadline(&self, time: u64) -> String {
-        let x = self.frame.x_at(time);
+        let x = self.axes.x_at(time);
         // `seconds` はミリ秒を受け取る。
-        let words = format!("リースの期限 {}", seconds(time * 1_000 / self.frame.per_second));
+        let words = format!("リースの期限 {}", seconds(time * 1_000 / self.axes.per_second));
         path("tl-transit", &format!("M{x} {TOP}v{}", LINE_OFFSET + HALF))
             + &text("tl-label", x, HEADING_BASELINE, &words)
     }
 
     /// 害の印。値が消えたならそれを消した手に、そうでなければ二重取得の帯の中に置く。
     /// 何の害かは、図のすぐ下の結末の行が述べる。
-    fn badge(&self, badge: &PlacedEffect) -> String {
+    fn badge(&self, badge: &Badge) -> String {
         let band = self.layout.spans.iter().find(|span| span.shape == Shape::Band);
         let (x, y) = match (&badge.erased, band) {
             (None, Some(band)) => {
@@ -239,7 +239,7 @@ impl Picture<'_> {
 
     /// 手 `step` の横の座標。最後の手より後ろは、右端になる。
     fn x(&self, step: usize) -> u64 {
-        self.layout.times.get(step).map_or(RIGHT, |time| self.frame.x_at(*time))
+        self.layout.times.get(step).map_or(RIGHT, |time| self.axes.x_at(*time))
     }
 
     /// レーン `lane` の線の、縦の座標。

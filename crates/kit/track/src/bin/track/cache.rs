@@ -7,7 +7,7 @@ use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::PathBuf;
 
-use track::judge::LAST;
+use track::judge::LAST_PROGRAM_STEP;
 
 use crate::digest;
 
@@ -33,7 +33,7 @@ pub(crate) fn furthest() -> usize {
 
 /// 完成したプログラムを使うコマンドの前提を確かめる。
 pub(crate) fn require_program() -> Result<(), &'static str> {
-    if furthest() < LAST {
+    if furthest() < LAST_PROGRAM_STEP {
         return Err(
             "先に、cargo judge 9 でステップ 9 までを通すか、cargo catch-up 9 で解答を入れる。",
         );
@@ -62,7 +62,7 @@ pub(crate) fn has_passed(name: &str) -> bool {
 
 /// まだ通っていない最初のステップ。プログラムが完成していれば、その最後のステップ。
 pub(crate) fn current() -> usize {
-    furthest().min(LAST - 1) + 1
+    furthest().min(LAST_PROGRAM_STEP - 1) + 1
 }
 
 /// `3` や `exam1` のような、読者がいま解いている問題。

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{fs, io};
 
-use track::judge::{LAST, STEPS};
+use track::judge::{LAST_PROGRAM_STEP, STEPS};
 use track::terminal::{ProgressLine, has_color, remedy, say};
 
 use crate::project::{Project, Result, SOLUTIONS};
@@ -27,10 +27,10 @@ const CHOICES: [&[&str]; 8] = [
 pub(crate) fn run(project: &Project, step: usize) -> Result<bool> {
     STEPS[step - 1].backend.require()?;
     // ステップ 10 と 11 の事故は、ステップ 9 のワーカーで起こす。この 2 つは、互いには依存しない。
-    if step <= LAST || project.custom.is_empty() {
-        replace_program(project, step.min(LAST))?;
+    if step <= LAST_PROGRAM_STEP || project.custom.is_empty() {
+        replace_program(project, step.min(LAST_PROGRAM_STEP))?;
     }
-    if step > LAST {
+    if step > LAST_PROGRAM_STEP {
         replace_script(project, step)?;
     }
     cache::set_task(None)?;

@@ -8,7 +8,7 @@ use track::Role;
 use track::engine::Cause;
 use track::terminal::ProgressLine;
 
-use crate::failure_report::Findings;
+use crate::failure_report::ReplayNotes;
 use crate::sources::{FILES, Sources};
 
 /// リクエストと応答の種類。
@@ -239,10 +239,10 @@ pub(crate) fn explain(
     sources: &Sources,
     report: String,
     cause: Cause,
-    findings: Findings,
+    replay_notes: ReplayNotes,
 ) -> String {
-    let mut notes = findings.notes;
-    if let Some((server, line)) = findings.broken {
+    let mut notes = replay_notes.notes;
+    if let Some((server, line)) = replay_notes.broken {
         let places = makers(sources, &server, &line).into_iter();
         notes
             .extend(places.map(|place| (Some(place), "その応答を作っていそうなところ".to_owned())));

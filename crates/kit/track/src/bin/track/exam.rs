@@ -6,12 +6,12 @@ use std::path::Path;
 use track::engine::Property;
 use track::judge::exam::cost::{self, BASELINE, ORDERS, REFERENCE, TARGET};
 use track::judge::exam::review;
-use track::judge::{LAST, STEPS};
+use track::judge::{LAST_PROGRAM_STEP, STEPS};
 use track::language::RUST;
 use track::process::SharedProcess;
 use track::terminal::say;
 
-use crate::project::{Failure, Project, Result, read_text, show};
+use crate::project::{FailedStep, Project, Result, read_text, show};
 use crate::sources::Sources;
 use crate::{cache, catch_up, next_action};
 
@@ -91,7 +91,9 @@ fn sync_less(project: &Project) -> Result<bool> {
     if syncs > TARGET || !project.search(&["cost"])? {
         return Ok(false);
     }
-    let Some(Failure { step, report }) = project.judge(7, LAST, &show)? else { return Ok(true) };
+    let Some(FailedStep { step, report }) = project.judge(7, LAST_PROGRAM_STEP, &show)? else {
+        return Ok(true);
+    };
     say(&format!("✗ ステップ {step}: {}\n{report}", STEPS[step - 1].title));
     Ok(false)
 }

@@ -30,7 +30,7 @@ enum Line {
 
 /// 繰り返して分かったこと。
 #[derive(Default)]
-pub(crate) struct Findings {
+pub(crate) struct ReplayNotes {
     /// 最後まで、前と同じに動いたか
     is_same: bool,
     /// いま動いているサーバーかワーカー
@@ -45,28 +45,28 @@ pub(crate) struct Findings {
     pub broken: Option<(String, String)>,
 }
 
-impl Findings {
+impl ReplayNotes {
     /// `child` で実行を繰り返し、見せる行を、届くたびに `show` に渡す。
-    fn follow(mut child: Command, mut show: impl FnMut(Line)) -> io::Result<Findings> {
+    fn follow(mut child: Command, mut show: impl FnMut(Line)) -> io::Result<ReplayNotes> {
         let (reader, writer) = io::pipe()?;
         child.env(TRACE, "1").stdout(writer.try_clone()?).stderr(writer);
         let mut process = child.spawn()?;
         // パイプの書く側を手放さないと、子が終わっても読み終わらない。
         drop(child);
 
-        let mut findings = Findings::default();
+        let mut notes = ReplayNotes::default();
         for line in lines_of(reader) {
             // 読者のコードが改行せずに出力していると、印は行の途中に来る。
             let (printed, message) = line.split_once(MARK).unwrap_or((&line, ""));
             if !printed.is_empty() {
-                show(Line::Print(format!("{:16}{} | {printed}", "", findings.running)));
+                show(Line::Print(format!("{:16}{} | {printed}", "", notes.running)));
             }
-            if let Some(line) = findings.receive(message) {
+            if let Some(line) = notes.receive(message) {
                 show(line);
             }
         }
         process.wait()?;
-        Ok(findings)
+        Ok(notes)
     }
 
     /// 知らせを 1 つ受け取る。見せる行があれば、それを返す。
@@ -118,28 +118,34 @@ impl Findings {
 
 /// `cargo replay`。`child` の繰り返す実行を、省かずに見せる。
 pub(crate) fn show(child: Command) -> io::Result<bool> {
-    let findings = Findings::follow(child, |line| match line {
+    let notes = ReplayNotes::follow(child, |line| match line {
         Line::Event(row, Some(place)) => say(&format!("{row}  ({place})")),
         Line::Event(text, None) | Line::Print(text) | Line::Sentence(text) => say(&text),
     })?;
-    Ok(findings.is_same)
+    Ok(notes.is_same)
 }
 
 /// 不合格の報告に、`child` の繰り返す実行で分かったことを添える。
-pub(crate) fn annotate(mut child: Command, printed: ChildOutput) -> io::Result<(String, Findings)> {
+pub(crate) fn annotate(
+    mut child: Command,
+    printed: ChildOutput,
+) -> io::Result<(String, ReplayNotes)> {
     // バックトレースは長いので、パニックの文を押し出してしまう。
     child.env_remove("RUST_BACKTRACE");
     let mut lines = Vec::new();
     // 応答しないプログラムは、繰り返しても待たされるだけである。
-    let findings = if printed.cause == Cause::Silent {
-        Findings::default()
+    let notes = if printed.cause == Cause::Silent {
+        ReplayNotes::default()
     } else {
-        Findings::follow(child, |line| lines.push(line))?
+        ReplayNotes::follow(child, |line| lines.push(line))?
     };
-    if !findings.is_same {
-        return Ok((printed.own + &printed.timeline + &printed.ending, Findings::default()));
+    if !notes.is_same {
+        return Ok((
+            printed.reader_output + &printed.timeline + &printed.ending,
+            ReplayNotes::default(),
+        ));
     }
-    Ok((interleave_output(&printed.timeline, &lines) + &printed.ending, findings))
+    Ok((interleave_output(&printed.timeline, &lines) + &printed.ending, notes))
 }
 
 /// 時系列 `timeline` の行の間に、`lines` にある読者の出力を入れる。

@@ -1,6 +1,6 @@
 //! `cargo hint`。問い、考え方、コードの形の順に、1 つずつ見せる。
 
-use track::judge::{LAST, STEPS, exam};
+use track::judge::{LAST_PROGRAM_STEP, STEPS, exam};
 use track::language::RUST;
 use track::terminal::say;
 
@@ -17,7 +17,10 @@ pub(crate) fn show(project: &Project, name: &str, nth: usize, again: &str) -> Re
         None => (format!("ステップ {name}"), STEPS[step_number(name)? - 1].hints),
     };
     // 最後のヒントは Rust の形で書いてあるので、ほかの言語では、その言語の解答の変更を見せる。
-    let diffed = name.parse().ok().filter(|it| *it <= LAST && *project.sources.language != RUST);
+    let diffed = name
+        .parse()
+        .ok()
+        .filter(|it| *it <= LAST_PROGRAM_STEP && *project.sources.language != RUST);
     match diffed {
         Some(step) if nth == STAGES => catch_up::show_change(project, step),
         _ => say(&format!("{task} のヒント {nth}: {}\n", hints[nth - 1])),

@@ -1,25 +1,25 @@
 //! `cargo judge`。いま書いているステップを判定し、次にすることを知らせる。
 
-use track::judge::{LAST, STEPS};
+use track::judge::{LAST_PROGRAM_STEP, STEPS};
 use track::runtime::supervisor::ProgressEvent;
 use track::terminal::say;
 
-use crate::project::{Failure, Project, Result, read_text, show};
+use crate::project::{FailedStep, Project, Result, read_text, show};
 use crate::{cache, catch_up, diagnostics, next_action, server_steps};
 
 /// 番号を省いたときに判定するステップ。確かめ直しを途中で止められていれば、その続きをする。
 pub(crate) fn pending(project: &Project) -> usize {
-    let furthest = cache::furthest().min(LAST);
+    let furthest = cache::furthest().min(LAST_PROGRAM_STEP);
     if project.is_cut_short(furthest) { furthest } else { cache::current() }
 }
 
 /// ステップ `number` を判定する。
 pub(crate) fn judge(project: &Project, number: usize) -> Result<bool> {
     cache::set_task(Some(&number.to_string()))?;
-    let is_passed = if number <= LAST {
+    let is_passed = if number <= LAST_PROGRAM_STEP {
         judge_program(project, number)?
     } else {
-        judge_script(project, number)?
+        judge_server_step(project, number)?
     };
     // 続けて次のステップを判定すると、その不合格が、次の章の答えを明かしてしまう。
     if is_passed {
@@ -43,7 +43,7 @@ fn judge_program(project: &Project, last: usize) -> Result<bool> {
         show(progress_event);
     })?;
     cache::set_failing(failure.as_ref().map(|it| it.step))?;
-    let Some(Failure { step, report }) = failure else {
+    let Some(FailedStep { step, report }) = failure else {
         cache::advance(last)?;
         return Ok(true);
     };
@@ -75,7 +75,7 @@ fn judge_program(project: &Project, last: usize) -> Result<bool> {
 }
 
 /// 本物のサーバーの上のステップ `number` を判定する。
-fn judge_script(project: &Project, number: usize) -> Result<bool> {
+fn judge_server_step(project: &Project, number: usize) -> Result<bool> {
     let title = STEPS[number - 1].title;
     // 読めないファイルは、仕様やヒントを見ても直せないので、不合格と分ける。
     read_text(server_steps::file(project, STEPS[number - 1].backend))?;
@@ -92,7 +92,7 @@ fn judge_script(project: &Project, number: usize) -> Result<bool> {
 
 /// 不合格と、ステップ `number` の仕様とヒントの場所を知らせる。
 fn point_to(project: &Project, number: usize) {
-    let files = if number <= LAST {
+    let files = if number <= LAST_PROGRAM_STEP {
         catch_up::changed(project, number)
     } else {
         vec![server_steps::file(project, STEPS[number - 1].backend)]

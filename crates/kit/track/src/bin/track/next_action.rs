@@ -1,18 +1,20 @@
 //! コマンドの最後に示す、次にすること。読者がもう通ったものへは案内しない。
 
-use track::judge::{LAST, STEPS};
+use track::judge::{LAST_PROGRAM_STEP, STEPS};
 
 use crate::cache::{self, FINISH, FINISH_ON_POSTGRES};
 
 /// ステップ `number` の次にすることを述べる文。もう通ったものは飛ばす。
 pub(crate) fn after_step(number: usize) -> String {
-    let last = if number <= LAST { LAST } else { STEPS.len() };
+    let last = if number <= LAST_PROGRAM_STEP { LAST_PROGRAM_STEP } else { STEPS.len() };
     if let Some(next) = (number + 1..=last).find(|it| !cache::has_passed(&it.to_string())) {
         return format!("次は、第 {} 章のステップ {next} である。", STEPS[next - 1].chapter);
     }
     let sentence = match number {
-        ..=LAST if cache::has_passed(FINISH) => return after_finish(),
-        ..=LAST => "プログラムは完成である。次は第 10 章で、ゴールの cargo finish に進む。",
+        ..=LAST_PROGRAM_STEP if cache::has_passed(FINISH) => return after_finish(),
+        ..=LAST_PROGRAM_STEP => {
+            "プログラムは完成である。次は第 10 章で、ゴールの cargo finish に進む。"
+        }
         _ if cache::has_passed(FINISH_ON_POSTGRES) => {
             "ステップはすべて済んだ。次は第 III 部か、方式を選ぶ第 IV 部である。"
         }
@@ -22,17 +24,17 @@ pub(crate) fn after_step(number: usize) -> String {
 }
 
 /// ステップ `number` の事故が ✗ で終わったときに、それが予定どおりかと、次にすることを述べる文。
-/// `has_failed` は、事故の害でなく、プログラムが動かなかったことを表す。
-pub(crate) fn after_accident(number: usize, has_failed: bool) -> String {
+/// `has_aborted` は、事故の害でなく、プログラムが動かなかったことを表す。
+pub(crate) fn after_accident(number: usize, has_aborted: bool) -> String {
     let mending = if STEPS[number - 1].mends_accident { number } else { number + 1 };
     if cache::has_passed(&mending.to_string()) {
         return format!("前は直っていた事故である。cargo judge {mending} で原因を調べる。");
     }
-    let needed = (mending - 1).min(LAST);
+    let needed = (mending - 1).min(LAST_PROGRAM_STEP);
     if cache::furthest() < needed {
         return format!("事故を見るには、先に cargo judge でステップ {needed} までを通す。");
     }
-    if has_failed {
+    if has_aborted {
         return format!("事故の前に、プログラムが止まった。cargo judge {number} で原因を調べる。");
     }
     let chapter = STEPS[mending - 1].chapter;
@@ -51,7 +53,7 @@ pub(crate) fn after_finish() -> String {
         None if cache::has_passed("10") || cache::has_passed("11") => after_step(10),
         None => format!(
             "修了課題はすべて済んだ。次は、第 {} 章のステップ 10 である。",
-            STEPS[LAST].chapter
+            STEPS[LAST_PROGRAM_STEP].chapter
         ),
     }
 }

@@ -41,7 +41,7 @@ pub(crate) fn read_text(path: impl AsRef<Path>) -> Result<String, String> {
 }
 
 /// 初めて外れたステップの番号と、読者に見せる報告。
-pub(crate) struct Failure {
+pub(crate) struct FailedStep {
     pub step: usize,
     pub report: String,
 }
@@ -186,12 +186,12 @@ impl Project {
         first: usize,
         last: usize,
         listener: Listener,
-    ) -> Result<Option<Failure>> {
+    ) -> Result<Option<FailedStep>> {
         let mut numbers: Vec<usize> = (1..=last).collect();
         numbers.sort_by_key(|number| (*number != first, *number != last));
-        let Some(stamp) = self.stamp()? else { return self.run_steps(&numbers, listener) };
+        let Some(cache_key) = self.cache_key()? else { return self.run_steps(&numbers, listener) };
 
-        numbers.retain(|number| !stamp.has_passed(*number));
+        numbers.retain(|number| !cache_key.has_passed(*number));
         if !numbers.contains(&last) {
             listener(ProgressEvent::Passed(last));
             let title = STEPS[last - 1].title;
@@ -200,10 +200,10 @@ impl Project {
         self.run_steps(&numbers, &|progress_event| {
             // 判定の途中で保存されたら、通ったのがどちらの中身なのかが分からない。
             if let ProgressEvent::Passed(number) = progress_event
-                && self.stamp().is_ok_and(|now| now.as_ref() == Some(&stamp))
+                && self.cache_key().is_ok_and(|now| now.as_ref() == Some(&cache_key))
             {
                 // 控えられなくても、次にまた判定するだけである。
-                let _ = stamp.pass(number);
+                let _ = cache_key.pass(number);
             }
             listener(progress_event);
         })
@@ -211,13 +211,13 @@ impl Project {
 
     /// いまのファイルでステップ `number` には通ったが、その前のステップを確かめ終えていないか。
     pub(crate) fn is_cut_short(&self, number: usize) -> bool {
-        let Ok(Some(stamp)) = self.stamp() else { return false };
-        stamp.has_passed(number) && !(1..number).all(|it| stamp.has_passed(it))
+        let Ok(Some(cache_key)) = self.cache_key() else { return false };
+        cache_key.has_passed(number) && !(1..number).all(|it| cache_key.has_passed(it))
     }
 
     /// いまのプログラムの [`CacheKey`]。
     /// ひな型のない言語では、何が変われば結果が変わるのかが分からないので、`None` を返す。
-    fn stamp(&self) -> io::Result<Option<CacheKey>> {
+    fn cache_key(&self) -> io::Result<Option<CacheKey>> {
         if !self.custom.is_empty() {
             return Ok(None);
         }
@@ -229,14 +229,14 @@ impl Project {
     }
 
     /// `numbers` のステップを、その順に判定する。
-    fn run_steps(&self, numbers: &[usize], listener: Listener) -> Result<Option<Failure>> {
+    fn run_steps(&self, numbers: &[usize], listener: Listener) -> Result<Option<FailedStep>> {
         let numbers: Vec<String> = numbers.iter().map(usize::to_string).collect();
         let mut words = vec!["steps"];
         words.extend(numbers.iter().map(String::as_str));
 
         let (step, output) = match self.run_child(&words, listener)? {
             (ExitKind::Passed, _) => return Ok(None),
-            (ExitKind::Failed(step), report) => return Ok(Some(Failure { step, report })),
+            (ExitKind::Failed(step), report) => return Ok(Some(FailedStep { step, report })),
             (ExitKind::Aborted(step), output) => (step, output),
         };
         // 判定ごと止まった。別のプロセスとして動かせば、どのやりとりで止まるのかが分かる。
@@ -245,18 +245,18 @@ impl Project {
             // 再現しなければ、止まるまでの出力を報告にする。
             _ => output + "\n✗ プログラムが異常終了したか、応答しなくなった。\n",
         };
-        Ok(Some(Failure { step, report }))
+        Ok(Some(FailedStep { step, report }))
     }
 
     /// `words` のとおりに探索して結果を見せ、害がなかったかを返す。
     pub(crate) fn search(&self, words: &[&str]) -> Result<bool> {
-        let (ending, report) = self.run_child(words, &show)?;
+        let (exit_kind, report) = self.run_child(words, &show)?;
         print(&report);
-        if let ExitKind::Aborted(_) = ending {
+        if let ExitKind::Aborted(_) = exit_kind {
             say("✗ プログラムが異常終了したか、応答しなくなった。\
                  終わらないループがないかを確かめる。");
         }
-        Ok(ending == ExitKind::Passed)
+        Ok(exit_kind == ExitKind::Passed)
     }
 
     /// `words` の判定を子プロセスで実行し、その結末と出力を返す。
@@ -272,15 +272,16 @@ impl Project {
         listener: Listener,
     ) -> io::Result<(ExitKind, String)> {
         // 別のプロセスのプログラムは、応答がなければ判定が自分で気づくので、見張らない。
-        let (ending, printed) = supervisor::run(self.child(is_linked, words), is_linked, listener)?;
-        if !matches!(ending, ExitKind::Failed(_)) {
-            return Ok((ending, printed.own));
+        let (exit_kind, printed) =
+            supervisor::run(self.child(is_linked, words), is_linked, listener)?;
+        if !matches!(exit_kind, ExitKind::Failed(_)) {
+            return Ok((exit_kind, printed.reader_output));
         }
         cache::set_failed_program(self.binary)?;
         let cause = printed.cause;
-        let (report, findings) =
+        let (report, notes) =
             failure_report::annotate(self.child(is_linked, &["replay"]), printed)?;
-        Ok((ending, diagnostics::explain(&self.sources, report, cause, findings)))
+        Ok((exit_kind, diagnostics::explain(&self.sources, report, cause, notes)))
     }
 
     /// `cargo replay`。`address` は、読者がデバッガーで起動したプログラムのものである。

@@ -26,11 +26,11 @@ pub(crate) fn file(project: &Project, backend: Backend) -> PathBuf {
 /// ステップ `number` を判定し、通れば控える。
 pub(crate) fn judge(project: &Project, number: usize) -> Result<Judged> {
     STEPS[number - 1].backend.require()?;
-    let before = stamp(project, number)?;
+    let before = cache_key(project, number)?;
     let judged =
         if before.has_passed(number) { Ok(UNCHANGED.to_owned()) } else { check(project, number)? };
     // 判定の途中で保存されたら、通ったのがどちらの中身なのかが分からない。
-    if judged.is_ok() && stamp(project, number)? == before {
+    if judged.is_ok() && cache_key(project, number)? == before {
         before.pass(number)?;
         cache::complete(&number.to_string())?;
     }
@@ -52,7 +52,7 @@ fn check(project: &Project, number: usize) -> Result<Judged> {
     Ok(redis_step::run_lockcheck(project, &script))
 }
 
-fn stamp(project: &Project, number: usize) -> Result<CacheKey> {
+fn cache_key(project: &Project, number: usize) -> Result<CacheKey> {
     let mut files = vec![file(project, STEPS[number - 1].backend)];
     // lockcheck も、判定の一部である。
     if is_on_redis(number) {

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::{Duration, SystemTime};
 use std::{fs, thread};
 
-use track::judge::{LAST, STEPS};
+use track::judge::{LAST_PROGRAM_STEP, STEPS};
 use track::terminal::{Choice, Choices, bar, clear, remedy, say};
 
 use crate::project::{Project, Result};
@@ -23,7 +23,7 @@ pub(crate) fn run(project: &Project, mut number: usize) -> Result<bool> {
         // 判定している間の保存も見逃さないよう、時刻は判定の前に控える。
         let seen = last_change(Path::new("."));
         let is_passed = judge(project, number);
-        let has_next = is_passed && number.max(cache::furthest()) < LAST;
+        let has_next = is_passed && number.max(cache::furthest()) < LAST_PROGRAM_STEP;
         choices.offer(has_next);
         // 画面と一緒に「次は解答」の予告も消えたので、ヒントは初めから見せる。
         let mut hinted = 0;
@@ -32,7 +32,7 @@ pub(crate) fn run(project: &Project, mut number: usize) -> Result<bool> {
                 // 選べないのなら、初めて通ったあとの保存を、次のステップのものとみなす。
                 None => break has_next && !choices.is_open() && number == cache::furthest(),
                 Some(Choice::Next) if has_next => break true,
-                Some(Choice::Next) if !is_passed && number < LAST => say(&format!(
+                Some(Choice::Next) if !is_passed && number < LAST_PROGRAM_STEP => say(&format!(
                     "まだ合格していない。飛ばすなら、cargo catch-up {number} で解答を入れる。"
                 )),
                 Some(Choice::Quit) => return Ok(true),

@@ -6,7 +6,7 @@ use crate::engine::{Client, Move, Run, Setup, Subject};
 use crate::judge::check::{Coverage, confirmed};
 use crate::judge::explore::long_run;
 use crate::judge::explore::outage::{BranchingRun, Probe};
-use crate::judge::step_table::{LAST, STEPS};
+use crate::judge::step_table::{LAST_PROGRAM_STEP, STEPS};
 use crate::judge::verdict::{Judged, Verdict};
 
 /// 処理させる注文の数。
@@ -38,8 +38,10 @@ pub fn syncs(subject: &dyn Subject) -> usize {
 /// 初めに見つかった、害か仕様違反のある実行。
 pub fn check(subject: &dyn Subject) -> Result<Coverage, Box<Verdict>> {
     let counted = confirmed(subject, check_counted_run(subject))?;
-    let aged =
-        confirmed(subject, long_run::check(subject, STEPS[LAST - 1].rules, Role::Lock, GRANTS))?;
+    let aged = confirmed(
+        subject,
+        long_run::check(subject, STEPS[LAST_PROGRAM_STEP - 1].rules, Role::Lock, GRANTS),
+    )?;
     Ok(Coverage { outages: counted + aged, ..Coverage::default() })
 }
 
@@ -50,7 +52,7 @@ fn orders() -> impl Iterator<Item = Order> {
 
 /// `fsync` を数える実行でも、帳簿が合い、どの応答もディスクに届いているか。試した電源断の数を返す。
 fn check_counted_run(subject: &dyn Subject) -> Judged<usize> {
-    let step = &STEPS[LAST - 1];
+    let step = &STEPS[LAST_PROGRAM_STEP - 1];
     let title = format!("A が、3 個の注文を 1 件ずつ、{ORDERS} 件処理する。");
     let probe = Probe { properties: step.properties, ..long_run::PROBE };
     let mut trunk = BranchingRun::new(subject, Setup::STORY, step.rules, probe, title);

@@ -14,7 +14,7 @@ use crate::judge::explore::exhaustive::{SearchScope, Workload, fitted};
 use crate::judge::explore::long_run::order_of;
 use crate::judge::explore::outage::{BranchingRun, Probe, answered, cut_power, next_move_since};
 use crate::judge::step::Step;
-use crate::judge::step_table::{LAST, STEPS};
+use crate::judge::step_table::{LAST_PROGRAM_STEP, STEPS};
 use crate::judge::verdict::{Judged, Verdict};
 
 /// 在庫の 100 個のうち、A が 60 個を引くので、B の 50 個には足りない。
@@ -39,7 +39,7 @@ pub const EXAM: Step = Step {
         // キャンセルと補充のあとで、別の注文と、キャンセルした注文が届く。
         scope(SHORT.followed_by(&[restock(5_000, 80), job(C, 6, 43, 50), job(A, 7, 42, 50)]), 1),
     ],
-    ..STEPS[LAST - 1]
+    ..STEPS[LAST_PROGRAM_STEP - 1]
 };
 
 /// 長く動かす実行で、引き受ける注文とキャンセルする注文の、それぞれの数。
@@ -49,7 +49,7 @@ const LONG: Setup = Setup { skips_polls: true, limit: 30 * 24 * 60 * 60 * 1_000,
 
 /// `workload` に、ステップ 9 の故障を `bound` 個まで入れる探索。
 const fn scope(workload: Workload, bound: usize) -> SearchScope {
-    SearchScope { workload, faults: STEPS[LAST - 1].faults, bound }
+    SearchScope { workload, faults: STEPS[LAST_PROGRAM_STEP - 1].faults, bound }
 }
 
 /// `second` 秒に `client` へ届く、`quantity` 個の注文 `id`。
@@ -74,7 +74,7 @@ fn try_everything(subject: &dyn Subject) -> Judged<Coverage> {
     let servers = Step { scopes: &[], ..EXAM }.try_everything(subject)?;
     coverage.sequences += servers.sequences;
     coverage.outages += servers.outages;
-    for earlier in &STEPS[..LAST] {
+    for earlier in &STEPS[..LAST_PROGRAM_STEP] {
         let mut searched = Coverage::default();
         Step { scopes: earlier.scopes, ..EXAM }.search(subject, &mut searched)?;
         coverage.runs += searched.runs;

@@ -85,7 +85,7 @@ impl Step {
         };
         let result = repeat(REPEATS);
         // 応答しないプロセスは、試すたびに待たされるので、減らさない。
-        if result.as_ref().is_err_and(|verdict| !(verdict.has_failed() && subject.is_remote())) {
+        if result.as_ref().is_err_and(|verdict| !(verdict.has_aborted() && subject.is_remote())) {
             // より少ない注文でも破れれば、`?` がそちらを返す。
             for rivals in [0, 1, 2, 4, 8, 16, 32] {
                 repeat(rivals)?;
@@ -157,7 +157,7 @@ impl Step {
         let plan = self.draw_plan(seed);
         let verdict = self.judge(plan.play(subject, MOST_MOVES));
         // 応答しないプロセスは、試すたびに待たされるので、減らさない。
-        if verdict.is_sound() || (verdict.has_failed() && subject.is_remote()) {
+        if verdict.is_sound() || (verdict.has_aborted() && subject.is_remote()) {
             return verdict.into_result();
         }
         let smallest = self.shrink(subject, plan, &verdict);

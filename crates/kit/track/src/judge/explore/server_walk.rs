@@ -56,7 +56,7 @@ const LONGEST_WAIT: Ms = 200_000;
 pub(crate) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -> Judged<usize> {
     // 規則の数をシードにして、ステップごとに違う列を送る。
     let mut generator = Generator { random: Random(rules.len() as u64), rules, role };
-    let mut rehearsal = Prefetcher { subject, checks_token: true };
+    let mut prefetcher = Prefetcher { subject, checks_token: true };
     for nth in 1..=SEQUENCES {
         // 短い列から試す。長さは `SHORT` 手まで少しずつ延ばし、最後の 1 本だけを長くする。
         let length = if nth == SEQUENCES { LONG } else { 1 + nth * SHORT / SEQUENCES };
@@ -64,7 +64,7 @@ pub(crate) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -
             (0..length).map(|position| generator.draw(position, length)).collect();
         let setup = Setup::leasing(TTLS[nth as usize % TTLS.len()]);
         if subject.is_remote() {
-            rehearsal.run(setup, &actions);
+            prefetcher.run(setup, &actions);
         }
         let judge = |actions: &[Action]| play(subject, rules, setup, actions);
         let verdict = judge(&actions);
@@ -74,7 +74,7 @@ pub(crate) fn check(subject: &dyn Subject, rules: &'static [Rule], role: Role) -
 
         // 仕様から外れたので、列を縮めて返す。
         // ただし、応答しないプロセスは、試すたびに待たされるので縮めない。
-        if verdict.has_failed() && subject.is_remote() {
+        if verdict.has_aborted() && subject.is_remote() {
             return Err(Box::new(verdict));
         }
         let shortest = judge_shrunk(actions, judge);
@@ -249,10 +249,10 @@ impl Prefetcher<'_> {
             if !walk.run.prefetch(forecast.role, &forecast.requests) {
                 return false;
             }
-            expected = Some(forecast.heard);
+            expected = Some(forecast.past_replies);
         }
         // 外れたら、次からはもう一方だと見込む。
-        if expected.is_some_and(|heard| heard != walk.heard) {
+        if expected.is_some_and(|past_replies| past_replies != walk.past_replies) {
             self.checks_token = !self.checks_token;
         }
         true
@@ -265,7 +265,7 @@ struct Forecast {
     /// 送りそうなリクエストと、その時刻
     requests: Vec<(Ms, Request)>,
     /// 送り終えたときに、控えていそうな応答
-    heard: PastReplies,
+    past_replies: PastReplies,
 }
 
 impl Action {
@@ -278,7 +278,7 @@ impl Action {
 /// 実行している途中の列。
 struct Walk<'a> {
     run: Run<'a>,
-    heard: PastReplies,
+    past_replies: PastReplies,
     /// 次のリクエストの届き方
     delivery: Delivery,
 }
@@ -286,12 +286,12 @@ struct Walk<'a> {
 impl<'a> Walk<'a> {
     fn new(subject: &'a dyn Subject, setup: Setup) -> Walk<'a> {
         let run = Run::new(subject, setup, &[]);
-        Walk { run, heard: PastReplies::default(), delivery: Delivery::Prompt }
+        Walk { run, past_replies: PastReplies::default(), delivery: Delivery::Prompt }
     }
 
     /// `action` の指すトークンと時刻を決めて、実行する。
     fn act(&mut self, action: Action) {
-        if let Some((client, request)) = self.heard.request(action) {
+        if let Some((client, request)) = self.past_replies.request(action) {
             self.send(client, request);
             return;
         }
@@ -302,7 +302,7 @@ impl<'a> Walk<'a> {
                 None | Some(EventKind::Restarted(_)) => self.run.play(Move::Restart(restart)),
                 _ => self.delivery = Delivery::Interrupted(restart),
             },
-            _ => self.run.until(self.heard.time_after(action, self.run.world().now())),
+            _ => self.run.until(self.past_replies.time_after(action, self.run.world().now())),
         }
     }
 
@@ -317,7 +317,7 @@ impl<'a> Walk<'a> {
         // `Action::Interrupt` が効くのは、1 つのリクエストだけである。
         self.delivery = Delivery::Prompt;
         if let Some((request, reply)) = self.run.events().last().and_then(answered) {
-            self.heard.hear(client, request, reply, self.run.world().now());
+            self.past_replies.hear(client, request, reply, self.run.world().now());
         }
     }
 
@@ -331,18 +331,18 @@ impl<'a> Walk<'a> {
             return None;
         }
 
-        let mut heard = self.heard.clone();
+        let mut past_replies = self.past_replies.clone();
         let mut requests = Vec::new();
         for action in actions {
-            now = heard.time_after(*action, now);
-            let Some((client, request)) = heard.request(*action) else { continue };
+            now = past_replies.time_after(*action, now);
+            let Some((client, request)) = past_replies.request(*action) else { continue };
             requests.push((now, request));
             // ストアへのリクエストは、前の応答によらない。
             if let Some(lock) = &mut lock {
-                heard.hear(client, request, lock.reply(now, request), now);
+                past_replies.hear(client, request, lock.reply(now, request), now);
             }
         }
-        Some(Forecast { role: last.role(), requests, heard })
+        Some(Forecast { role: last.role(), requests, past_replies })
     }
 }
 

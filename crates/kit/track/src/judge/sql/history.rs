@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use crate::api::protocol::{Ms, Reply, Request, Role};
 use crate::judge::spec::lock::LockSpec;
 use crate::judge::spec::store::StoreSpec;
-use crate::judge::step_table::{LAST, STEPS};
+use crate::judge::step_table::{LAST_PROGRAM_STEP, STEPS};
 
 /// 1 つのリクエストと、その応答。
 #[derive(Clone, Copy)]
@@ -112,7 +112,7 @@ struct Flaw {
 
 /// `entries` の順に処理したとして、初めて仕様から外れる応答。
 fn first_flaw(entries: &[Entry], ttl: Ms) -> Option<Flaw> {
-    let rules = STEPS[LAST - 1].rules;
+    let rules = STEPS[LAST_PROGRAM_STEP - 1].rules;
     let mut lock = LockSpec::new(rules, ttl);
     let mut store = StoreSpec::new(rules);
     for (matched, &Entry { now, request, reply, line }) in entries.iter().enumerate() {
