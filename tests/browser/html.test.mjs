@@ -36,7 +36,8 @@ function locatorsIn(name) {
   const locator = /<p class="locator"[^>]*>(.*?)<\/p>\s*<h1/;
   const pattern = new RegExp(`(?:${opening.source})?${locator.source}`, "g");
   return Array.from(readBuilt(name).matchAll(pattern), ([, openingTitle, words]) =>
-    withoutTags(openingTitle ? `${openingTitle}(前書き)${words}` : words),
+    // 文節の中の空白は、折れない空白になっている。
+    withoutTags(openingTitle ? `${openingTitle}(前書き)${words}` : words).replaceAll("\u00a0", " "),
   );
 }
 
