@@ -359,6 +359,9 @@ fn the_same_worker_runs_on_postgres_and_the_sql_is_judged() -> Result<()> {
     project.solve(11)?;
     let printed = project.cargo("accident 11", SUCCEEDS)?;
     assert!(printed.contains("STALE"));
+    assert!(project.cargo("finish --postgres", FAILS)?.contains("cargo judge 11"));
+    // 番号を省いても、ステップ 10 の次を判定する。
+    assert!(project.cargo("judge", SUCCEEDS)?.contains("✓ ステップ 11"));
     project.pin("finish_11", "finish --postgres", SUCCEEDS)?;
     Ok(pinning::renew_sources("crates/chapters/12-postgres-lease/recorded/transcripts.sources")?)
 }

@@ -8,7 +8,7 @@ use tests::root;
 use super::{FAILS, Project, SUCCEEDS, build_the_book_command, in_the_book};
 
 /// 事故が ✗ で終わるのが正しいときの、最後の行。
-const AS_PLANNED: &str = "この結末は予定どおりである。第 2 章のステップ 2 で直す。\n";
+const AS_PLANNED: &str = "いまは ✗ で予定どおりである。第 2 章のステップ 2 を通すと直る。\n";
 
 impl Project {
     /// サブフォルダー `src` で `cargo <line>` を動かし、出力を返す。

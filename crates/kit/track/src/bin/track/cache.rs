@@ -61,7 +61,11 @@ pub(crate) fn has_passed(name: &str) -> bool {
 }
 
 /// まだ通っていない最初のステップ。プログラムが完成していれば、その最後のステップ。
+/// ただし、ステップ 10 に通った読者は、ステップ 11 に進んでいる。
 pub(crate) fn current() -> usize {
+    if furthest() >= LAST_PROGRAM_STEP && has_passed("10") {
+        return 11;
+    }
     furthest().min(LAST_PROGRAM_STEP - 1) + 1
 }
 

@@ -225,6 +225,10 @@ fn finish(project: &Project, backend: Backend, words: &[&str]) -> Result<bool> {
         [seed] => seed.parse().map_err(|_| USAGE)?,
         _ => return Err(USAGE.into()),
     };
+    // この実行は文と文の間に割り込まないので、直していない SQL でも帳簿が合ってしまう。
+    if backend == Backend::Postgres && !cache::has_passed("11") {
+        return Err("先に、cargo judge 11 でステップ 11 を通す。".into());
+    }
     prepare(project, backend)?;
     say(&format!("シード {seed} で始める。"));
     let _notice = ProgressLine::new("注文を処理している。20 秒ほどかかる。");

@@ -15,9 +15,7 @@ pub(crate) fn after_step(number: usize) -> String {
         ..=LAST_PROGRAM_STEP => {
             "プログラムは完成である。次は第 10 章で、ゴールの cargo finish に進む。"
         }
-        _ if cache::has_passed(FINISH_ON_POSTGRES) => {
-            "ステップはすべて済んだ。次は第 III 部か、方式を選ぶ第 IV 部である。"
-        }
+        _ if cache::has_passed(FINISH_ON_POSTGRES) => "次は第 III 部か、方式を選ぶ第 IV 部である。",
         _ => "仕上げは、cargo finish --postgres である。",
     };
     sentence.to_owned()
@@ -38,7 +36,7 @@ pub(crate) fn after_accident(number: usize, has_aborted: bool) -> String {
         return format!("事故の前に、プログラムが止まった。cargo judge {number} で原因を調べる。");
     }
     let chapter = STEPS[mending - 1].chapter;
-    format!("この結末は予定どおりである。第 {chapter} 章のステップ {mending} で直す。")
+    format!("いまは ✗ で予定どおりである。第 {chapter} 章のステップ {mending} を通すと直る。")
 }
 
 /// まだ通っていない最初の修了課題の番号。
@@ -48,12 +46,12 @@ pub(crate) fn pending_exam() -> Option<&'static str> {
 
 /// `cargo finish` や修了課題の次にすることを述べる文。
 pub(crate) fn after_finish() -> String {
+    if cache::has_passed("10") || cache::has_passed("11") {
+        return after_step(10);
+    }
+    let step = format!("第 {} 章のステップ 10", STEPS[LAST_PROGRAM_STEP].chapter);
     match pending_exam() {
-        Some(number) => format!("次は、修了課題 {number}(cargo exam {number})である。"),
-        None if cache::has_passed("10") || cache::has_passed("11") => after_step(10),
-        None => format!(
-            "修了課題はすべて済んだ。次は、第 {} 章のステップ 10 である。",
-            STEPS[LAST_PROGRAM_STEP].chapter
-        ),
+        Some(number) => format!("次は、修了課題 {number}(cargo exam {number})か、{step} である。"),
+        None => format!("修了課題はすべて済んだ。次は、{step} である。"),
     }
 }
