@@ -5,7 +5,7 @@ use super::words::{Cells, Squeeze, TextKind, least_width, wrap_evenly};
 use crate::layout::{Layout, Shape, Span};
 use crate::model::LaneKind;
 
-/// 故障の言葉と、その枠の間。
+/// 故障の言葉と、その枠線の間。
 pub(super) const PLATE_PADDING: usize = 3;
 
 /// 1 つの手の、1 つのレーンの故障の言葉。
