@@ -144,7 +144,7 @@ class Io:
 
         None はタイムアウトで、サーバーが実行したかどうかは分からない。
         """
-        return self._call(_spell(request))
+        return self._call(_encode(request))
 
     def inspect(self):
         """1 箱を検品する。検品機は 1 台しかないので、ロックを持っている間に使う。"""
@@ -222,7 +222,7 @@ def _parse(line):
     return kind(*values)
 
 
-def _spell(message):
+def _encode(message):
     """リクエストか応答を、改行のない 1 行にする。"""
     # ほかの値は、判定が読者に見せられるように、そのまま書く。
     if not isinstance(message, (Request, Reply)):
@@ -357,7 +357,7 @@ class _Connection:
         """リクエストに答え続ける。最初の Ok は、起動できたという知らせである。"""
         reply = Ok()
         while True:
-            line = self.exchange(_spell(reply) + "\n")
+            line = self.exchange(_encode(reply) + "\n")
             # 届く行は、「AT 時刻 リクエスト」の形である。
             _, now, request = line.split(" ", 2)
             reply = handle(int(now), _parse(request))
