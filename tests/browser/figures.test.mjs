@@ -5,7 +5,7 @@ import { attributes, probe } from "./lib/page.mjs";
 import { NO_SCRIPT, scenario, screenOf } from "./lib/scenario.mjs";
 import { chaptersWith } from "./lib/site.mjs";
 
-/** 横の形が紙の幅に収まる、7 手の図と、そのページ。 */
+/** 第 I 部の 7 手の図と、そのページ。 */
 const PAGE = "double-acquisition.html";
 const FIGURE = "#fig-double-acquisition-gc_pause";
 
@@ -35,13 +35,18 @@ scenario("幅を変えると形が替わり、手は保たれ、見えている�
 });
 
 scenario(
-  "スクリプトがなくても、狭い画面では縦になり、紙では、収まらない図だけが縦になる",
+  "スクリプトがなくても、狭い画面では縦になり、紙では、見比べる図の向きがそろう",
   { ...NO_SCRIPT, ...screenOf(360) },
   async (page) => {
     await page.goto(PAGE);
     await assertForm(page.locator(FIGURE), "down");
     await page.emulateMedia({ media: "print" });
-    await assertForm(page.locator(FIGURE), "across");
+    // この図は紙に収まるが、第 I 部には収まらない図がある。
+    await assertForm(page.locator(FIGURE), "down");
+
+    // どの図も収まるページは、横のままである。
+    await page.goto("ownership.html");
+    await assertForm(page.locator(".tl-forms").first(), "across");
 
     // 紙の幅に収まらない図(.tl-long)を探す。折り畳みの中にあれば、開く。
     await page.goto("redlock.html");
