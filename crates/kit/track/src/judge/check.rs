@@ -4,7 +4,6 @@ use std::cell::Cell;
 use std::fmt;
 
 use crate::engine::Subject;
-use crate::judge::explore::exhaustive::Oracle;
 use crate::judge::explore::long_run;
 use crate::judge::explore::server_walk;
 use crate::judge::spec::rule::Rule;
@@ -153,7 +152,7 @@ impl Step {
                     runs.set(runs.get() + 1);
                     runs.get() < MOST_RUNS
                 };
-                let outcome = scope.search(self.oracle(subject), bound, &may_go_on)?;
+                let outcome = scope.search(subject, self, bound, &may_go_on)?;
                 // 上限の大きい探索は、小さい探索の実行を含むので、最後の 1 回だけを数える。
                 if bound == scope.bound {
                     coverage.runs += outcome.runs;
@@ -175,11 +174,6 @@ impl Step {
             }
         }
         labels
-    }
-
-    /// `subject` を、このステップの規則と性質に照らすもの。
-    pub(super) fn oracle<'a>(&self, subject: &'a dyn Subject) -> Oracle<'a> {
-        Oracle { subject, rules: self.rules, properties: self.properties }
     }
 }
 
@@ -218,10 +212,10 @@ pub fn explore(
     may_go_on: &dyn Fn() -> bool,
 ) -> Result<Explored, Box<Verdict>> {
     // 完成したプログラムを試すので、最後のステップの仕様に照らす。
-    let oracle = STEPS[LAST_PROGRAM_STEP - 1].oracle(subject);
+    let step = &STEPS[LAST_PROGRAM_STEP - 1];
     let mut explored = Explored { runs: 0, is_complete: true };
     for scope in EXPLORED.iter().filter(|scope| bound <= scope.bound) {
-        let outcome = confirmed(subject, scope.search(oracle, bound, may_go_on))?;
+        let outcome = confirmed(subject, scope.search(subject, step, bound, may_go_on))?;
         explored.runs += outcome.runs;
         explored.is_complete &= outcome.is_complete;
     }

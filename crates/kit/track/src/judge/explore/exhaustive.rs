@@ -5,8 +5,8 @@ use crate::api::protocol::{INITIAL_STOCK, Ms};
 use crate::engine::{
     Client, Fault, Job, Properties, Property, Search, SearchResult, Setup, Subject, seconds,
 };
-use crate::judge::spec::rule::Rule;
-use crate::judge::verdict::{Judged, Verdict};
+use crate::judge::step::Step;
+use crate::judge::verdict::Judged;
 
 /// 1 つの探索の範囲。
 #[derive(Clone, Copy, Debug)]
@@ -135,24 +135,18 @@ pub(crate) fn describe(setup: Setup, jobs: &[Job]) -> String {
     title
 }
 
-/// 何に照らして探索するか。
-#[derive(Clone, Copy)]
-pub(crate) struct Oracle<'a> {
-    pub(crate) subject: &'a dyn Subject,
-    pub(crate) rules: &'static [Rule],
-    pub(crate) properties: Properties,
-}
-
 impl SearchScope {
-    /// 故障を `bound` 個まで入れる実行を試す。`may_go_on` が `false` を返したら、途中でやめる。
+    /// 故障を `bound` 個まで入れる実行を、`step` の仕様に照らす。
+    /// `may_go_on` が `false` を返したら、途中でやめる。
     /// 呼び出し元は、`self.bound` 以下の `bound` を選ぶ。
     pub(crate) fn search(
         &self,
-        oracle: Oracle,
+        subject: &dyn Subject,
+        step: &Step,
         bound: usize,
         may_go_on: &dyn Fn() -> bool,
     ) -> Judged<SearchResult> {
-        let Oracle { subject, rules, properties } = oracle;
+        let properties = step.properties;
         let setup = fitted(self.workload.setup, properties);
         let jobs = self.workload.jobs();
         let search = Search { setup, jobs: &jobs, faults: self.faults, bound, properties };
@@ -161,6 +155,6 @@ impl SearchScope {
             return Ok(outcome);
         };
         trace.title = describe(setup, &jobs);
-        Err(Box::new(Verdict::of(trace, rules, properties)))
+        Err(Box::new(step.judge(trace)))
     }
 }
