@@ -2,7 +2,7 @@
 //! ストアへの書き込みが何を意味するかは問わず、補充、出荷、最後の在庫だけを見る。
 
 use super::event::{Client, Event, EventKind, Exchange};
-use crate::api::io::{Call, Order};
+use crate::api::io::{Call, Order, Verb};
 use crate::api::protocol::{INITIAL_STOCK, Reply, Request};
 
 /// 届いた注文と、それを賄う在庫。
@@ -43,9 +43,7 @@ impl Ledger {
         }
         let entry = self.record(event, order, shipped);
         // 帳簿を壊しうるのは、出荷だけである。
-        let is_shipping =
-            matches!(event.what, EventKind::Exchanged(Exchange { call: Call::Ship { .. }, .. }));
-        if is_shipping { self.check(entry) } else { None }
+        if event.is_call(Verb::Ship) { self.check(entry) } else { None }
     }
 
     /// 管理者の `event` が受理された書き込みなら、`quantity` 個の補充として記帳する。
