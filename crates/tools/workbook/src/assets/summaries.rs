@@ -30,12 +30,7 @@ const SUMMARY: &str = "30 秒要約";
 /// # Errors
 /// 公開するところを読めないとき。書けないとき。
 pub(crate) fn write(root: &Path, config: &Config, pages: &[Value]) -> Result<()> {
-    let path = root.join(FILE);
-    // 自前のテンプレートを持たない本では、使われない。
-    if !path.parent().is_some_and(Path::is_dir) {
-        return Ok(());
-    }
-    files::replace(&path, &head(pages, site_address(config)?.as_deref()))
+    files::replace(&root.join(FILE), &head(pages, site_address(config)?.as_deref()))
 }
 
 /// 本を公開するアドレス。公開するところが書かれていなければ `None`。

@@ -98,15 +98,11 @@ impl Contents {
         contents
     }
 
-    /// 目次を `root` の下の [`FILE`] に置く。自前のテンプレートを持たない本では、何もしない。
+    /// 目次を `root` の下の [`FILE`] に置く。
     ///
     /// # Errors
     /// 書けないとき。
     pub(super) fn write(&self, root: &Path) -> Result<()> {
-        let path = root.join(FILE);
-        if !path.parent().is_some_and(Path::is_dir) {
-            return Ok(());
-        }
         // 最初の部より前のページは、題のない部として先頭に置く。
         let mut parts = vec![part_value("", &self.front)];
         parts.extend(self.parts.iter().map(|part| part_value(&part.title_html(), &part.chapters)));
@@ -114,7 +110,7 @@ impl Contents {
         // テンプレートを部品 `part` として定義し、部ごとに呼ぶ。
         let definition = ["{{#*inline \"part\"}}", TEMPLATE, "{{/inline}}"].concat();
         let calls = ["{{#each ", &parts, "}}{{> part}}{{/each}}"].concat();
-        files::replace(&path, &(definition + &calls))
+        files::replace(&root.join(FILE), &(definition + &calls))
     }
 
     /// ページ `path` の題の上に置く、部と章の番号。どの部にも入らないページでは空。
