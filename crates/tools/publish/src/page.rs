@@ -402,9 +402,8 @@ fn is_dropped(element: ElementRef) -> bool {
 
 /// 中身だけを載せる要素か。PDF は要素ごとに大きくなるので、本で働きのない囲みは外す。
 fn is_unwrapped(element: ElementRef) -> bool {
-    // クラス `pl` はデモの図の囲みで、`at` は本文から図の手へのリンクである。
-    has_class(element, "pl")
-        || has_class(element, "at")
+    // クラス `at` は、本文から図の手へのリンクである。
+    has_class(element, "at")
         || element.value().name() == "label"
         || UNWRAPPED.into_iter().any(|it| element.attr("class") == Some(it))
 }
