@@ -46,7 +46,7 @@ impl Timeline {
                 time: step.time,
                 action: action.unwrap_or_default(),
                 words: step.words.clone(),
-                verdict: step.verdict().map(|(words, _)| words.to_owned()).unwrap_or_default(),
+                verdict: step.verdict().unwrap_or_default().to_owned(),
                 effect: labels.join("、"),
                 impact,
                 facts: facts.clone(),

@@ -462,19 +462,16 @@ impl TimelineStep {
         self.facts.insert(name.to_owned(), text.into());
     }
 
-    /// この手の判定の言葉と、よかったか。判定のない手では `None`。
+    /// この手の判定の言葉。判定のない手では `None`。
     ///
     /// 届いたものの言葉が先、印の言葉があと。届かなかったものは、判定ではない。
     #[must_use]
-    pub fn verdict(&self) -> Option<(&str, bool)> {
+    pub fn verdict(&self) -> Option<&str> {
         let arrows = self.arrows.iter().map(|arrow| (arrow.label.as_str(), Some(arrow.verdict)));
         let marks = self.marks.iter().map(|mark| (mark.label.as_str(), mark.verdict));
         let mut worded = arrows.chain(marks).filter(|(label, _)| !label.is_empty());
-        worded.find_map(|(label, verdict)| match verdict {
-            Some(Verdict::Yes) => Some((label, true)),
-            Some(Verdict::No) => Some((label, false)),
-            Some(Verdict::Lost | Verdict::Pending) | None => None,
-        })
+        let (label, _) = worded.find(|(_, verdict)| verdict.is_some_and(Verdict::has_arrived))?;
+        Some(label)
     }
 }
 

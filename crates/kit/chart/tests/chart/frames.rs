@@ -69,40 +69,39 @@ fn a_frame_tells_the_whole_step() {
     assert_eq!(timeline.frames(), [first, second]);
 }
 
-/// 1 手だけの時系列の、判定の言葉と、よかったか。
-fn verdict(tell: impl FnOnce(Builder) -> Builder) -> (String, Option<bool>) {
+/// 1 手だけの時系列の、判定の言葉。
+fn verdict(tell: impl FnOnce(Builder) -> Builder) -> String {
     let timeline = tell(blank().step(1, "")).done();
-    (timeline.frames().remove(1).verdict, timeline.steps[1].verdict().map(|(_, good)| good))
+    timeline.frames().remove(1).verdict
 }
 
 #[test]
 fn the_verdict_is_of_an_arrow_first_and_then_of_a_mark() {
     use Verdict::{Lost, No, Yes};
-    let told = |words: &str, good| (words.to_owned(), good);
-    assert_eq!(verdict(|it| it.arrow("A", "棚", Yes, "受")), told("受", Some(true)));
-    assert_eq!(verdict(|it| it.arrow("A", "棚", No, "断")), told("断", Some(false)));
-    assert_eq!(verdict(|it| it.judged("A", "3/5", Yes)), told("3/5", Some(true)));
-    assert_eq!(verdict(|it| it.judged("A", "0/5", No)), told("0/5", Some(false)));
+    assert_eq!(verdict(|it| it.arrow("A", "棚", Yes, "受")), "受");
+    assert_eq!(verdict(|it| it.arrow("A", "棚", No, "断")), "断");
+    assert_eq!(verdict(|it| it.judged("A", "3/5", Yes)), "3/5");
+    assert_eq!(verdict(|it| it.judged("A", "0/5", No)), "0/5");
 
     // 矢印は印に優先し、矢印どうしでは先のものが優先する。
     let both = |it: Builder| it.judged("A", "印", No).arrow("A", "棚", Yes, "矢");
-    assert_eq!(verdict(both), told("矢", Some(true)));
+    assert_eq!(verdict(both), "矢");
     let two = |it: Builder| it.arrow("A", "棚", No, "先").arrow("B", "棚", Yes, "後");
-    assert_eq!(verdict(two), told("先", Some(false)));
+    assert_eq!(verdict(two), "先");
 
     // 判定のない印と、届かなかったものは、判定にならない。
-    assert_eq!(verdict(|it| it.mark("A", "押す")), told("", None));
-    assert_eq!(verdict(|it| it.arrow("A", "棚", Lost, "不明")), told("", None));
-    assert_eq!(verdict(|it| it.judged("A", "不明", Lost)), told("", None));
+    assert_eq!(verdict(|it| it.mark("A", "押す")), "");
+    assert_eq!(verdict(|it| it.arrow("A", "棚", Lost, "不明")), "");
+    assert_eq!(verdict(|it| it.judged("A", "不明", Lost)), "");
 }
 
 #[test]
 fn what_says_nothing_or_is_lost_gives_way_to_the_next() {
     use Verdict::{Lost, No, Yes};
     let silent = |it: Builder| it.judged("A", "2/3", Yes).arrow("A", "B", No, "");
-    assert_eq!(verdict(silent), ("2/3".to_owned(), Some(true)));
+    assert_eq!(verdict(silent), "2/3");
     let gone = |it: Builder| it.arrow("A", "B", Lost, "消えた").arrow("B", "棚", No, "満杯");
-    assert_eq!(verdict(gone), ("満杯".to_owned(), Some(false)));
+    assert_eq!(verdict(gone), "満杯");
 }
 
 #[test]
