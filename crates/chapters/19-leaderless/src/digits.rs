@@ -1,7 +1,7 @@
 //! タイムスタンプを 1 つの整数に詰めた概念図。桁の幅も整数も、[`Timestamp`] から求めて描く。
 
-use chart::grouped;
-use model_types::{Client, Drawing, Token};
+use chart::{Drawing, grouped};
+use model_types::{Client, Token};
 
 use crate::timestamp::Timestamp;
 

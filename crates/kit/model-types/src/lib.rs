@@ -12,8 +12,6 @@ mod nodes;
 mod property;
 mod types;
 
-pub use chart::{Drawing, Table};
-
 pub use clock::Clock;
 pub use event::{Event, ObservedEvent};
 pub use harm::HarmKind;

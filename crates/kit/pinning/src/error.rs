@@ -1,13 +1,8 @@
 //! 図や表を作るときのエラー。
 
-use chart::ReadError;
-
 /// 章の中身を作れなかった理由。
 #[derive(Debug, thiserror::Error)]
 pub enum ChapterError {
-    /// 図のデータが描けるものになっていない
-    #[error(transparent)]
-    Chart(#[from] ReadError),
     /// モデルが選べない手がある
     #[error(transparent)]
     NotEnabled(#[from] model_check::NotEnabled),

@@ -7,13 +7,12 @@
 //! 同じ実行の図が章にあれば、セルはそちらへリンクする。
 
 use chart::{Cell, Status, Table, Timeline};
-use serde::{Deserialize, Serialize};
 use snapshot_format::Provenance;
 
 use crate::figure::Figure;
 
 /// セルが実行の図を持てる表。
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug)]
 pub struct RunTable {
     /// 見出しの行
     pub header: Vec<String>,
@@ -22,8 +21,7 @@ pub struct RunTable {
 }
 
 /// [`RunTable`] のセル。文字列は [`Cell`] の形で、リンクは含まない。
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(untagged)]
+#[derive(Clone, Debug)]
 pub enum RunCell {
     /// 見出しや、1 回の実行では示せない結果
     Text(String),

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use chart::Drawing;
 use model_check::{Narrate as _, Transition};
-use model_types::{Client, Drawing, Event, HarmKind, node_name};
+use model_types::{Client, Event, HarmKind, node_name};
 use pinning::ChapterError;
 
 use super::cluster::{erased, has_rival, is_added};
