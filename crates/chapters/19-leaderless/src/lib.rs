@@ -23,7 +23,6 @@
 
 mod cluster;
 pub mod digits;
-mod findings;
 mod guarantee;
 mod narrate;
 mod replica;

@@ -5,7 +5,6 @@ use model_check::{Model as _, Narrate, NotEnabled, Transition, judge};
 use model_types::Nodes;
 
 use crate::cluster::{Action, Cluster, Event, REPLICAS, Stamp, State, Writer};
-use crate::findings::Findings;
 use crate::guarantee::GuaranteeMonitor;
 
 /// レプリカの名前。番号の順。
@@ -35,7 +34,9 @@ impl Narrate for Cluster {
             explain(self, &mut step, transition);
             timeline.steps.push(step);
         }
-        Ok(findings(&run).mark(timeline, uneventful(&run)))
+        timeline.outcome = uneventful(&run).to_owned();
+        mark_findings(&mut timeline, &run);
+        Ok(timeline)
     }
 }
 
@@ -168,8 +169,9 @@ fn words(Transition { action, before, after, events }: &Transition<Cluster>) -> 
     text
 }
 
-/// 保証の破れた手と、B の値をゾンビの値から守った手。
-fn findings(run: &[Transition<Cluster>]) -> Findings {
+/// 保証の破れた手と、B の値をゾンビの値から守った手に、印をつける。
+/// 印がつけば、結末は最後の害の文に、害がなければ最後の保護の文になる。
+fn mark_findings(timeline: &mut Timeline, run: &[Transition<Cluster>]) {
     // モニターは出来事の列を判定するので、出来事ごとに、どの手のものかを控える。
     let mut numbers = Vec::new();
     let mut events = Vec::new();
@@ -183,16 +185,20 @@ fn findings(run: &[Transition<Cluster>]) -> Findings {
     let broken = judge(&GuaranteeMonitor, &events);
     // B の書き込みが成功しなかった実行には、守ったと言える値がない。
     let is_written = events.contains(&Event::Done(Writer::B));
-    let mut findings = Findings::default();
+    let mut gravest = None;
     for (index, (number, event)) in numbers.into_iter().zip(events).enumerate() {
         let is_broken = broken.iter().any(|(at, _)| *at == index);
         if (is_broken || is_written)
             && let Some((effect, outcome)) = assess(&run[number - 1], event, is_broken)
         {
-            findings.add(number, effect, outcome);
+            // `Impact` の順序では、害が保護より大きい。
+            if gravest <= Some(effect.impact) {
+                gravest = Some(effect.impact);
+                timeline.outcome = outcome;
+            }
+            timeline.steps[number].effects.push(effect);
         }
     }
-    findings
 }
 
 /// 手 `transition` の出来事 `event` が害か保護なら、その印と結末。
