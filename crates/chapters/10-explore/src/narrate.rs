@@ -3,7 +3,7 @@
 use chart::{Effect, Lane, LaneKind, Pen, State as Look, TimeUnit, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};
 use model_types::Client::{self, A, B};
-use model_types::{HarmKind, belief_bar, rival_lanes, show_believers};
+use model_types::{HarmKind, belief_bar, holder_bar, rival_lanes, show_believers};
 
 use crate::model::{Action, Design, Event, Orders, Shop, State, Write};
 
@@ -201,11 +201,7 @@ impl Narrator {
             let look = belief_bar(believes(&client), state.holder == Some(client));
             self.pen.set_state(&client.to_string(), look);
         }
-        let lock = match state.holder {
-            Some(it) => Look::solid(&it.to_string()).by(&it.to_string()),
-            None => Look::idle("(空き)"),
-        };
-        self.pen.set_state(LOCK, lock);
+        self.pen.set_state(LOCK, holder_bar(state.holder));
         let value = stock(state.stock).to_string();
         self.pen.set_state(STOCK, Look::idle(&value));
         self.pen.fact("値", &value);

@@ -2,7 +2,7 @@
 
 use chart::{Arrow, Effect, Lane, LaneKind, Mark, TimeUnit, Timeline, TimelineStep, Verdict};
 use model_check::{Model as _, Narrate, NotEnabled, Transition, judge};
-use model_types::Nodes;
+use model_types::{Client, Nodes};
 
 use crate::cluster::{Action, Cluster, Event, REPLICAS, Stamp, State, Writer};
 use crate::guarantee::GuaranteeMonitor;
@@ -62,16 +62,12 @@ fn actor(action: Action) -> String {
 /// クライアントとレプリカのレーン。C は、読み取りがあるときだけ置く。
 /// A と B は、読者が 1 手ずつ進める図で途中からレーンが増えないように、出番がなくても置く。
 fn lanes(actions: &[Action]) -> Vec<Lane> {
-    let mut clients = vec!["A", "B"];
+    let mut lanes = vec![Client::A.lane(), Client::B.lane()];
     if actions.iter().any(|it| matches!(it, Action::Read(_))) {
-        clients.push(READER);
+        lanes.push(Client::C.lane());
     }
-    // クライアントの色は、並べた順に 1 番から割り当てる。
-    let actors = clients
-        .into_iter()
-        .zip(1..)
-        .map(|(name, tone)| Lane::new(name, LaneKind::Actor).tone(tone));
-    actors.chain(NODES.map(|name| Lane::new(name, LaneKind::Node))).collect()
+    lanes.extend(NODES.map(|name| Lane::new(name, LaneKind::Node)));
+    lanes
 }
 
 /// レプリカの値を描く。書いたクライアントの色で塗る。

@@ -4,7 +4,7 @@
 use chart::{Effect, Lane, LaneKind, Pen, State as Look, Stop, TimeUnit, Timeline};
 use model_check::{Model as _, Narrate, NotEnabled, Transition};
 use model_types::Client::{self, A, B};
-use model_types::{belief_bar, rival_lanes, show_believers};
+use model_types::{belief_bar, holder_bar, rival_lanes, show_believers};
 
 use crate::batch::{Action, Batch, ORDERS, Phase, State, Update};
 use crate::design::{Fault, Guard};
@@ -343,9 +343,6 @@ impl Narrator {
             // レーンの色は 1 つしか選べないので、孤立していない B の色にする。
             return Look::solid("A と B").by("B");
         }
-        let Some(owner) = [A, B].into_iter().find(|it| state.lock.is_holder(*it)) else {
-            return Look::idle("(空き)");
-        };
-        Look::solid(&owner.to_string()).by(&owner.to_string())
+        holder_bar([A, B].into_iter().find(|it| state.lock.is_holder(*it)))
     }
 }

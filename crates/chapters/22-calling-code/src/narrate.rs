@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chart::{Effect, Lane, LaneKind, Pen, State, TimeUnit, Timeline};
 use model_types::Client::{A, B};
-use model_types::{HarmKind, Ledger, RESOURCE};
+use model_types::{HarmKind, Ledger, RESOURCE, belief_bar};
 
 use crate::record::{Action, CLIENTS, Event, Operation};
 
@@ -36,8 +36,7 @@ pub fn timeline(title: &str, all: &[Operation], run: &str) -> Option<Timeline> {
 
 /// 2 つのプロセスと、`locks` のロックと、使うなら在庫のレーン。
 fn lanes(locks: &BTreeSet<&str>, uses_stock: bool) -> Vec<Lane> {
-    let clients = CLIENTS.into_iter().zip(1..);
-    let mut lanes: Vec<_> = clients.map(|(it, n)| Lane::new(it, LaneKind::Actor).tone(n)).collect();
+    let mut lanes = vec![A.lane(), B.lane()];
     lanes.extend(locks.iter().map(|name| Lane::new(name, LaneKind::Service)));
     if uses_stock {
         lanes.push(Lane::new(RESOURCE, LaneKind::Store));
@@ -251,14 +250,8 @@ impl<'a> Narrator<'a> {
     fn show(&mut self, seconds: u64) {
         for (by, Client { believed, .. }) in self.clients.iter().enumerate() {
             // 持っているつもりのロックを 1 つでも失っていれば、白抜きにする。
-            let look = if believed.is_empty() {
-                State::default()
-            } else if believed.iter().all(|name| self.holders[name] == Some(by)) {
-                State::solid("")
-            } else {
-                State::hollow("")
-            };
-            self.pen.set_state(CLIENTS[by], look);
+            let holds = believed.iter().all(|name| self.holders[name] == Some(by));
+            self.pen.set_state(CLIENTS[by], belief_bar(!believed.is_empty(), holds));
         }
 
         // ロックのレーンには、サーバーから見た持ち主を書く。
