@@ -16,6 +16,9 @@
 //! A や B の列の `|` はロックを持っているつもりの間、`:` は停止中、`x` は落ちている間で、
 //! `!!` は二重取得である。
 //!
+//! `order`、`redeliver`、`resume` で起こしたワーカーは、次に全員を進めるときに、書いた順に動く。
+//! `pause` や `land` はその場で起きるので、それよりも先になる。
+//!
 //! 時間の単位はミリ秒で、本物の時計は待たない。在庫は 100 個から始まり、
 //! 検品には 2 秒、応答のない呼び出しのタイムアウトには 3 秒かかる。
 
@@ -100,7 +103,7 @@ impl<'a> Scenario<'a> {
 
 /// 手。
 impl Scenario<'_> {
-    /// `worker` に、`quantity` 個の新しい注文を渡す。注文は、書いた順に始まる。
+    /// `worker` に、`quantity` 個の新しい注文を渡す。
     #[track_caller]
     pub fn order(&mut self, worker: Worker, quantity: u64) {
         self.play(Action::Order(worker, Order { quantity, ..Setup::STORY.order(worker) }));

@@ -33,6 +33,37 @@ fn orders_start_in_the_order_written() {
 }
 
 #[test]
+fn resumed_and_ordered_workers_move_in_the_order_written() {
+    for workers in [[A, B, C], [A, C, B], [B, A, C], [B, C, A], [C, A, B], [C, B, A]] {
+        let mut run = Scenario::new(&double_acquisition::PROGRAM);
+        for zombie in [A, B] {
+            run.order(zombie, 3);
+            run.before(zombie, Write);
+            run.pause(zombie);
+        }
+        for worker in workers {
+            if worker == C { run.redeliver(A, C) } else { run.resume(worker) }
+        }
+        run.finish();
+        let timeline = run.timeline();
+        let first_call = |it| format!("{it}: {}", if it == C { "取得" } else { "書込" });
+        let places = workers.map(|it| timeline.find(&first_call(it)).unwrap());
+        assert!(places.is_sorted(), "{workers:?}\n{timeline}");
+    }
+}
+
+#[test]
+fn a_worker_paused_before_its_first_call_loses_its_place() {
+    let mut run = Scenario::new(&fencing::PROGRAM);
+    run.order(A, 3);
+    run.pause(A);
+    run.order(B, 5);
+    run.resume(A);
+    run.finish();
+    assert_eq!(run.calls(B, &[Write]), ["WRITE 1 95 -> OK"]);
+}
+
+#[test]
 fn a_paused_worker_stays_paused_until_it_is_resumed() {
     let mut run = Scenario::new(&fencing::PROGRAM);
     run.order(A, 3);

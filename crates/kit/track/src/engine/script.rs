@@ -1,6 +1,9 @@
 //! 人が書いた筋書きを、1 手ずつ実行する。章のテスト、演習、修了課題 1 は、どれもこの手を使う。
 //!
 //! [`Run`] と違って、止めたワーカーと滞らせたリクエストを勝手に動かさず、起こせない手にはわけを返す。
+//!
+//! 注文か再開で起こされたワーカーは、次に全員を進めるときに、起こされた順に動き、
+//! 検品か待ちに入るまで続ける。停止や到着などの手はその場で起きるので、それよりも先になる。
 
 use std::fmt;
 
@@ -101,8 +104,8 @@ pub struct Script<'a> {
     quantities: Vec<u64>,
     /// ここまでに渡した注文の、検品にかかる時間の合計
     workload: Ms,
-    /// 注文を受け取って、まだ何も呼んでいないワーカー。受け取った順に並ぶ
-    starting: Vec<Client>,
+    /// 注文か再開で起こされて、まだ何も呼んでいないワーカー。起こされた順に並ぶ
+    woken: Vec<Client>,
 }
 
 impl<'a> Script<'a> {
@@ -110,7 +113,13 @@ impl<'a> Script<'a> {
     pub fn new(subject: &'a dyn Subject, ttl: Ms) -> Script<'a> {
         let mut run = Run::new(subject, Setup { is_scripted: true, ..Setup::STORY }, &[]);
         run.world.set_ttl(&mut run.instances, ttl);
-        Script { run, ttl, quantities: Vec::new(), workload: 0, starting: Vec::new() }
+        Script { run, ttl, quantities: Vec::new(), workload: 0, woken: Vec::new() }
+    }
+
+    /// ワーカーに、ホストの名前ではなく、プロセスごとに違う名前を渡す。
+    /// 名前は、次の注文でも同じで、落ちて起動し直すと変わる。
+    pub fn name_each_process(&mut self) {
+        self.run.world.crashes = Some(Default::default());
     }
 
     /// ここまでの実行。
@@ -153,16 +162,12 @@ impl<'a> Script<'a> {
     /// 止めたものも動かし、全員が注文を終えるまで進めて、帳簿を突き合わせる。
     pub fn finish(&mut self) {
         self.extend_limit();
-        while self.first_starting().is_some()
-            && let Some(next) = self.next_move()
-        {
+        while let Some(next) = self.next_in_turn().or_else(|| self.run.world.next_move()) {
             self.make(next);
         }
         // 注文のない筋書きには、帳簿もない。
-        if self.quantities.is_empty() {
-            self.run.settle();
-        } else {
-            self.run.finish();
+        if !self.quantities.is_empty() {
+            self.make(Move::Audit);
         }
     }
 
@@ -284,7 +289,7 @@ impl<'a> Script<'a> {
     fn start(&mut self, client: Client, order: Order) {
         self.run.start_with(client, order);
         self.workload += order.boxes * order.inspection;
-        self.starting.push(client);
+        self.woken.push(client);
     }
 
     /// `client` が `call` を呼ぶ直前まで進める。
@@ -316,10 +321,10 @@ impl<'a> Script<'a> {
         )
     }
 
-    /// `client` が、いますぐ `call` を呼ぶところか。先に注文を受け取ったワーカーは、追い越さない。
+    /// `client` が、いますぐ `call` を呼ぶところか。先に起こされたワーカーは、追い越さない。
     fn is_before(&self, client: Client, call: CallName) -> bool {
         let world = self.run.world();
-        let is_queued = self.starting.contains(&client)
+        let is_queued = self.woken.contains(&client)
             && self.next_move() != Some(Move::Call(client, Delivery::Prompt));
         !is_queued
             && world.can_call(client)
@@ -347,23 +352,25 @@ impl<'a> Script<'a> {
         if world.is_over {
             return None;
         }
-        let is_going_on = world
-            .turn
-            .is_some_and(|client| world.can_call(client) && !self.starting.contains(&client));
-        if !is_going_on && let Some(client) = self.first_starting() {
-            return Some(Move::Call(client, Delivery::Prompt));
-        }
-        world.next_ordinary_move().filter(|next| !matches!(next, Move::Resume(_) | Move::Land(_)))
+        let next = self.next_in_turn().or_else(|| world.next_ordinary_move());
+        next.filter(|next| !matches!(next, Move::Resume(_) | Move::Land(_)))
     }
 
-    /// 最初の呼び出しを待っているワーカーのうち、いちばん先に注文を受け取ったもの。
-    fn first_starting(&self) -> Option<Client> {
-        self.starting.iter().copied().find(|client| self.run.world.can_call(*client))
+    /// 動いている途中のワーカーか、いなければ、いちばん先に起こされたワーカーの呼び出し。
+    fn next_in_turn(&self) -> Option<Move> {
+        let world = self.run.world();
+        let going_on = world.turn.filter(|client| !self.woken.contains(client));
+        let client = going_on.iter().chain(&self.woken).find(|client| world.can_call(**client))?;
+        (!world.is_over).then_some(Move::Call(*client, Delivery::Prompt))
     }
 
     fn make(&mut self, chosen: Move) {
-        if let Move::Call(client, _) = chosen {
-            self.starting.retain(|it| *it != client);
+        match chosen {
+            Move::Resume(client) => self.woken.push(client),
+            Move::Call(client, _) | Move::Pause(client) | Move::Crash(client, _) => {
+                self.woken.retain(|it| *it != client);
+            }
+            _ => {}
         }
         self.run.play(chosen);
     }

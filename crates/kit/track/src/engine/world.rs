@@ -10,7 +10,7 @@ use super::instance_cache::{InstanceCache, InstanceState};
 use super::monitor::Monitor;
 use crate::api::disk::Operation;
 use crate::api::io::{Call, Order};
-use crate::api::protocol::{Ms, Reply, Request, Role};
+use crate::api::protocol::{Ms, Name, Reply, Request, Role};
 
 /// 時刻を進めずに続けられる呼び出しの数。待たずに回るループでも、いずれ時間が過ぎるようにする。
 const LONGEST_BURST: u32 = 64;
@@ -30,6 +30,8 @@ pub struct World {
     pub(super) workers: [Option<Worker>; Client::ALL.len()],
     /// 添字は `client as usize`。ワーカーを通さずに送るプロセスの様子も持つ
     pub(super) process_states: [ProcessState; Client::ALL.len()],
+    /// クライアントごとの、落ちた回数。プロセスごとに名前を変える実行でだけ、数える
+    pub(super) crashes: Option<[u16; Client::ALL.len()]>,
     /// これから届く注文
     pub(super) queue: Vec<Job>,
     /// 途中で滞っている呼び出し
@@ -120,6 +122,7 @@ impl World {
             lock_clock: LocalClock::starting(0),
             workers: Default::default(),
             process_states: [ProcessState::Absent; Client::ALL.len()],
+            crashes: None,
             queue: jobs.to_vec(),
             held: Vec::new(),
             turn: None,
@@ -300,7 +303,11 @@ impl Executor<'_, '_> {
         }
 
         let now = self.world.now;
-        let instance_state = self.instances.feed(None, Input::Start { name: client.name(), order });
+        let name = match self.world.crashes {
+            Some(crashes) => Name::new(&format!("{client}-{}", crashes[client as usize])),
+            None => client.name(),
+        };
+        let instance_state = self.instances.feed(None, Input::Start { name, order });
         self.world.workers[client as usize] = Some(Worker {
             instance_state,
             order,
@@ -576,6 +583,9 @@ impl Executor<'_, '_> {
             let at = self.world.now + self.world.setup.ttl / 10;
             // 先頭に入れて、同じ時刻に届くほかの注文より先にする。
             self.world.queue.insert(0, Job { client: heir, at, order });
+        }
+        if let Some(crashes) = &mut self.world.crashes {
+            crashes[client as usize] += 1;
         }
         self.remove(client);
     }
