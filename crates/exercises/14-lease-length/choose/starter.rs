@@ -19,7 +19,10 @@
 use exercises::Verdict;
 use exercises::checks::lease_length_choose::*;
 
+#[allow(unused_mut)]
 fn choose(pauses: &[u64], plan: &Plan) -> Option<u64> {
+    // 渡された配列は書き換えられないので、コピーを使う。
+    let mut pauses = pauses.to_vec();
     // 平均の 2 倍を見込めば、たいていの停止には足りる。
     let mean = pauses.iter().sum::<u64>() / pauses.len().max(1) as u64;
     let length = plan.interval + 2 * mean + plan.round_trip + plan.margin;

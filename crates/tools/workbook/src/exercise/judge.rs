@@ -130,11 +130,35 @@ async fn compile(catalog: &Catalog, key: &str, program: &Path) -> Result<bool> {
         ensure_room(&catalog.root.join("target"))?;
         bail!("{messages}答えのせいではなく、rustc が失敗した。C コンパイラがあるかを確かめる。");
     };
-    // 標準ライブラリの中を指す説明は長く、読者の直す行を画面から押し出す。
-    for line in error.lines().take_while(|line| !line.contains("/library/")).take(ERROR_LINES) {
-        say(line);
-    }
+    show_error(error);
     Ok(false)
+}
+
+/// rustc の 1 つのエラーを、直し方の `help` が画面に残るように縮めて見せる。
+fn show_error(error: &str) {
+    let lines: Vec<&str> = error.lines().collect();
+    let mut room = ERROR_LINES;
+    for (at, section) in lines.chunk_by(|_, next| !is_heading(next)).enumerate() {
+        // 標準ライブラリの中を指す説明は長く、読者には直せない。
+        let own = section.iter().take_while(|line| !line.contains("/library/")).count();
+        // 途中で切れた補足は読めないので、本体のほかは、丸ごと入るものだけを見せる。
+        if at == 0 || section.len() <= own.min(room) {
+            let shown = &section[..own.min(room)];
+            say(&shown.join("\n"));
+            room -= shown.len();
+        }
+    }
+    // この助言に従うと、検査に渡す関数の型が合わなくなり、行き止まりになる。
+    if error.contains("changing this to be a mutable reference") {
+        say("ただし、問題の関数の引数は &mut に変えられないので、コピーを書き換える。\n\
+             配列なら、let mut copy = 引数.to_vec(); でコピーできる。");
+    }
+}
+
+/// `line` が、`note:` か `help:` で始まるか。前後には、色の指定がつくことがある。
+fn is_heading(line: &str) -> bool {
+    let head = line.split(':').next().unwrap_or_default();
+    !head.contains(' ') && (head.contains("note") || head.contains("help"))
 }
 
 /// rustc が空行で区切って出した `messages` のうち、最初のエラー。
