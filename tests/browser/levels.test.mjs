@@ -9,7 +9,7 @@ const SMALL_PHONE = { ...screenOf(390, 664), hasTouch: true };
 
 /** 手のボタンが多く、スマートフォンの画面に収まりにくいパズル。壊せる(par がある)ものに限る。 */
 const isCrowded = ({ id, role, designs }) =>
-  role === "attack" && designs[0].par && /^(zombie|check|raft|redlock)/.test(id);
+  role === "attack" && designs[0].par && /^(zombie|check|last|raft|redlock)/.test(id);
 
 /** クリアの判定、学んだこと、クリアの印が出ること。 */
 async function assertCleared(box, level) {

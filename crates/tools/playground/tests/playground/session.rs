@@ -123,6 +123,11 @@ fn a_harm_that_is_not_the_goal_is_told_and_leads_to_its_chapter() -> Result<()> 
             "read-modify-write",
         ),
         (
+            "last-token/acquire-A.read-A.pause-A.wait.acquire-B.read-B.resume-A.write-A.write-B",
+            "A の 3 個が消えた",
+            "read-modify-write",
+        ),
+        (
             "two-servers~design=wait/acquire-A-N1.fail.promote.tick.tick.tick.acquire-B-N2",
             "トークンが増えなかった",
             "restart",
