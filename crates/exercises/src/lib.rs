@@ -14,8 +14,6 @@ pub use judge::{Failure, Verdict};
 pub mod checks {
     #[path = "18-availability/placement/check.rs"]
     pub mod availability_placement;
-    #[path = "22-calling-code/name/check.rs"]
-    pub mod calling_code_name;
     #[path = "22-calling-code/order/check.rs"]
     pub mod calling_code_order;
     #[path = "08-clocks/margin/check.rs"]
@@ -26,8 +24,6 @@ pub mod checks {
     pub mod conditional_write_commit;
     #[path = "13-conditional-write/refused/check.rs"]
     pub mod conditional_write_refused;
-    #[path = "16-consensus/commit/check.rs"]
-    pub mod consensus_commit;
     #[path = "16-consensus/vote/check.rs"]
     pub mod consensus_vote;
     #[path = "10-explore/shrink/check.rs"]
@@ -46,8 +42,6 @@ pub mod checks {
     pub mod plain_lock_stale_file;
     #[path = "11-redis-lock/verdict/check.rs"]
     pub mod redis_lock_verdict;
-    #[path = "15-redlock/node/check.rs"]
-    pub mod redlock_node;
     #[path = "15-redlock/validity/check.rs"]
     pub mod redlock_validity;
 }

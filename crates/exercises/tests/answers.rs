@@ -124,8 +124,10 @@ fn output(command: &mut Command) -> Result<String> {
 #[test]
 fn every_sample_answer_gets_its_verdict() -> Result<()> {
     let mut all = Vec::new();
+    let lists = read("exercises.toml")?;
+    let (exercises, _) = lists.split_once(']').context("演習の配列がない")?;
     // 引用符の中にあるのは演習の名前だけなので、引用符で区切って 1 つおきに取る。
-    for key in read("exercises.toml")?.split('"').skip(1).step_by(2) {
+    for key in exercises.split('"').skip(1).step_by(2) {
         // 筋書きを書く演習は、`scenario-exercises` が試す。
         if !Path::new(ROOT).join(key).join("starter.txt").exists() {
             all.extend(samples(key)?);
@@ -160,6 +162,13 @@ fn a_newcomers_edits_to_a_starter_pass() -> Result<()> {
             "08-clocks/margin",
             "- let margin = length * ppm / 1_000_000;\n\
              + length -= 1; let margin = 2 * length * ppm / (1000000 + ppm) + 1;",
+        ),
+        (
+            "14-lease-length/choose",
+            "- let length =\n+ pauses.sort(); pauses.reverse(); let length =\n\
+             - 2 * mean\n+ 1 + pauses.get(plan.tolerated).unwrap_or(&0)\n\
+             - Some(length.min(plan.limit))\n\
+             + if length > plan.limit { return None } return Some(length)",
         ),
         ("09-idempotency/key", "- {token}{order}{part}\n+{order}:{part}:{kind}"),
         (

@@ -149,7 +149,7 @@ impl Answers {
             |line: &String| keys.iter().position(|key| line.starts_with(&format!("{key} ")));
         let last = self.progress()?.iter().rev().find_map(position);
 
-        // 初めは、Rust の要らない演習を勧める。
+        // 初めは、Rust を書かない演習を勧める。
         let first = keys.iter().position(|key| self.catalog.is_scenario(key)).unwrap_or(0);
         // 終わりまで解けていれば、先頭に戻って、飛ばした演習を探す。
         let (before, after) = keys.split_at(last.map_or(first, |last| last + 1));

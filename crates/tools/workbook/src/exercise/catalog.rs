@@ -14,6 +14,24 @@ use crate::system::suggest;
 /// 演習の置き場所。
 pub(super) const FOLDER: &str = "crates/exercises";
 
+/// 読者が何を書く演習か。Rust を知らない読者が、解けるものを選べるようにする。
+#[derive(Clone, Copy)]
+pub(crate) struct Kind {
+    /// 一覧とページに出す呼び名
+    pub(crate) label: &'static str,
+    /// 呼び名の説明
+    pub(crate) task: &'static str,
+}
+
+impl Kind {
+    const MOVES: Kind =
+        Kind { label: "筋書き", task: "手を並べるだけで、Rust は書かない" };
+    const FILL_IN: Kind =
+        Kind { label: "穴埋め", task: "値、式、行の順序だけを直す" };
+    const RUST: Kind = Kind { label: "Rust", task: "関数の中身を書く" };
+    pub(super) const ALL: [Kind; 3] = [Kind::MOVES, Kind::FILL_IN, Kind::RUST];
+}
+
 /// すべての演習。
 pub(crate) struct Catalog {
     pub(super) root: PathBuf,
@@ -21,6 +39,10 @@ pub(crate) struct Catalog {
     pub(super) keys: Vec<String>,
     /// `keys` と同じ順の、`04-fencing/last-token` のようなフォルダー
     folders: Vec<String>,
+    /// `keys` のうち、穴埋めのもの
+    fill_in: Vec<String>,
+    /// 前の版にあった `章/名前`
+    pub(super) dropped: Vec<String>,
 }
 
 impl Catalog {
@@ -29,14 +51,15 @@ impl Catalog {
         #[derive(Deserialize)]
         struct List {
             exercises: Vec<String>,
+            fill_in: Vec<String>,
+            dropped: Vec<String>,
         }
         let name = format!("{FOLDER}/exercises.toml");
-        let list: List =
+        let List { exercises: folders, fill_in, dropped } =
             toml::from_str(&read(root, &name)?).with_context(|| format!("{name} を読めない"))?;
-        let folders = list.exercises;
         // 章の番号は改訂で変わるので、演習の名前と答えのパスには入れない。
         let keys = folders.iter().map(|folder| without_number(folder).to_owned()).collect();
-        Ok(Catalog { root: root.to_owned(), keys, folders })
+        Ok(Catalog { root: root.to_owned(), keys, folders, fill_in, dropped })
     }
 
     /// [`FOLDER`] から見た、演習 `key` のフォルダー。
@@ -84,7 +107,20 @@ impl Catalog {
 
     /// Rust の関数ではなく、筋書きを書く演習か。
     pub(super) fn is_scenario(&self, key: &str) -> bool {
-        self.root.join(FOLDER).join(self.folder(key)).join("program.rs").exists()
+        // 片方が消えていても、戻すファイルの名前を正しく知らせる。
+        let folder = self.root.join(FOLDER).join(self.folder(key));
+        ["starter.txt", "solution.txt"].iter().any(|file| folder.join(file).exists())
+    }
+
+    /// 演習 `key` の種類。
+    pub(crate) fn kind(&self, key: &str) -> Kind {
+        if self.is_scenario(key) {
+            Kind::MOVES
+        } else if self.fill_in.iter().any(|it| it == key) {
+            Kind::FILL_IN
+        } else {
+            Kind::RUST
+        }
     }
 
     /// 問題、解答、答えのファイルの拡張子。
@@ -147,11 +183,11 @@ mod tests {
 
     #[test]
     fn an_exercise_is_found_by_its_number_or_its_chapter() {
-        for name in ["fencing/last-token", "fencing", "4-1", "4", "４ー１"] {
-            assert_eq!(catalog().find(name).unwrap(), "fencing/last-token");
+        for name in ["fencing/late-token", "fencing", "4-1", "4", "４ー１"] {
+            assert_eq!(catalog().find(name).unwrap(), "fencing/late-token");
         }
-        assert_eq!(catalog().find("15-2").unwrap(), "redlock/node");
-        for name in ["4-2", "4-0", "0-1", "99-1", ""] {
+        assert_eq!(catalog().find("13-2").unwrap(), "conditional-write/commit");
+        for name in ["4-4", "4-0", "0-1", "99-1", ""] {
             assert!(catalog().find(name).unwrap_err().to_string().contains("という演習はない"));
         }
     }
@@ -165,6 +201,13 @@ mod tests {
             assert!((1..=80).contains(&width(catalog.lesson(key).unwrap())), "{key}");
             assert!((1..=60).contains(&width(catalog.title(key).unwrap())), "{key}");
         }
+    }
+
+    #[test]
+    fn fill_in_names_only_present_exercises_and_dropped_only_absent_ones() {
+        let Catalog { keys, fill_in, dropped, .. } = catalog();
+        assert!(fill_in.iter().all(|it| keys.contains(it)), "{fill_in:?}");
+        assert!(!dropped.iter().any(|it| keys.contains(it)), "{dropped:?}");
     }
 
     #[test]

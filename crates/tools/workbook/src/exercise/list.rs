@@ -5,6 +5,7 @@ use track::judge::STEPS;
 use track::judge::exam::HINTS;
 
 use super::answers::{Answers, State};
+use super::catalog::Kind;
 use crate::progress::Project;
 use crate::system::files;
 use crate::system::terminal::say;
@@ -44,7 +45,10 @@ pub(super) fn show(answers: &Answers) -> Result<()> {
     }
 
     let [steps, exams, exercises] = kinds.map(|rows| tally(&rows));
-    say("\n* は途中である。Rust とあるものだけ、Rust で書く。");
+    say("\n* は途中である。");
+    for Kind { label, task } in Kind::ALL {
+        say(&format!("「{label}」の演習は、{task}。"));
+    }
     say(&format!("解いた数: ステップ {steps}、修了課題 {exams}、演習 {exercises}"));
     say(&super::next_exercise(answers)?);
     match scaffold::missing_project(root) {
@@ -80,7 +84,7 @@ fn state_in(projects: &[Project], name: &str) -> State {
 fn steps(projects: &[Project]) -> Vec<Row> {
     let rows = (1..).zip(STEPS).map(|(number, step)| Row {
         chapter: step.chapter,
-        text: format!("ステップ {number:<8}{}", step.title),
+        text: format!("ステップ {number:<9}{}", step.title),
         state: state_in(projects, &number.to_string()),
     });
     rows.collect()
@@ -99,8 +103,10 @@ fn exercises(answers: &Answers) -> Result<Vec<Row>> {
     let catalog = &answers.catalog;
     let mut rows = Vec::new();
     for key in &catalog.keys {
-        let language = if catalog.is_scenario(key) { "" } else { "Rust" };
-        let text = format!("演習 {:6}{language:6}{}", catalog.number(key), catalog.title(key)?);
+        let label = catalog.kind(key).label;
+        // 書式の幅は文字の数なので、2 桁を占める全角の分だけ減らす。
+        let width = 7 - label.chars().filter(|it| !it.is_ascii()).count();
+        let text = format!("演習 {:6}{label:width$}{}", catalog.number(key), catalog.title(key)?);
         rows.push(Row { chapter: catalog.chapter(key), text, state: answers.state(key)? });
     }
     Ok(rows)

@@ -17,7 +17,7 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, bail};
 
 use answers::Answers;
 use args::{Action, Exercise};
@@ -40,14 +40,14 @@ pub(crate) fn run(root: &Path, arguments: Exercise) -> Result<ExitCode> {
     let limit = Duration::from_secs(arguments.limit);
     tell_dropped(&answers)?;
     let find = |name: Option<String>| match name {
-        Some(name) => catalog.find(&name),
+        Some(name) => find_named(&answers, &name),
         None => answers.opened()?.or(answers.next()?).context("4-1 のように、演習を指定する。"),
     };
 
     // サブコマンドは、名前やオプションと一緒には書けない。clap が先にエラーにする。
     match (arguments.action, arguments.name) {
         (None, name) if arguments.watch => {
-            let named = name.map(|name| catalog.find(&name)).transpose()?;
+            let named = name.map(|name| find_named(&answers, &name)).transpose()?;
             match named.or(answers.current()?) {
                 Some(key) => until_stopped(watch::run(&answers, key, limit), ())?,
                 None => say(FINISHED),
@@ -70,6 +70,15 @@ pub(crate) fn run(root: &Path, arguments: Exercise) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
+/// 打たれた名前の演習。本からなくなったものなら、選び直せるように一覧を見せる。
+fn find_named<'a>(answers: &'a Answers, name: &str) -> Result<&'a str> {
+    if answers.catalog.dropped.iter().any(|it| it == name) {
+        list::show(answers)?;
+        bail!("演習 {name} は、本からなくなった。上の一覧から選ぶ。");
+    }
+    answers.catalog.find(name)
+}
+
 /// 本からなくなった演習に答えがあれば、一度だけ知らせる。
 fn tell_dropped(answers: &Answers) -> Result<()> {
     let dropped = answers.take_dropped()?;
@@ -86,9 +95,8 @@ fn tell_dropped(answers: &Answers) -> Result<()> {
 fn next_exercise(answers: &Answers) -> Result<String> {
     let Some(key) = answers.current()? else { return Ok(FINISHED.to_owned()) };
     let number = answers.catalog.number(key);
-    let language =
-        if answers.catalog.is_scenario(key) { "Rust は要らない" } else { "Rust で書く" };
-    Ok(format!("次の演習は、cargo run -- exercise {number} --watch で始める({language})。"))
+    let kind = answers.catalog.kind(key).label;
+    Ok(format!("次の演習は、cargo run -- exercise {number} --watch で始める({kind})。"))
 }
 
 /// 文を、端末の幅で折って知らせる。

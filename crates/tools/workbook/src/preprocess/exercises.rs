@@ -4,19 +4,21 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
 
-use crate::exercise::catalog::Catalog;
+use crate::exercise::catalog::{Catalog, Kind};
 use crate::preprocess::directives::{self, Directive};
 use crate::preprocess::numbering::Places;
 
-/// 問題の文に続く、コマンド、畳んだヒント、解答へのリンク。
+/// 問題の文に続く、種類、コマンド、畳んだヒント、解答へのリンク。
 ///
 /// # Errors
 /// その名前の演習がないとき、ヒントを読めないとき。
 pub(super) fn render(root: &Path, key: &str) -> Result<String> {
     let catalog = Catalog::open(root)?;
     let hints = catalog.hints(catalog.find(key)?)?;
+    let Kind { label, task } = catalog.kind(key);
     let mut out = format!(
-        "<div class=\"typed\">\n\n```console\ncargo run -- exercise {key}\n```\n\n</div>\n\n"
+        "<p data-unsearched>「{label}」の演習である。{task}。</p>\n\n\
+         <div class=\"typed\">\n\n```console\ncargo run -- exercise {key}\n```\n\n</div>\n\n"
     );
     for (stage, hint) in (1..).zip(hints) {
         out += &format!(
@@ -96,6 +98,18 @@ mod tests {
              {open}演習 2-2</p>\n\n### 乙\n\n{{{{#exercise a/y}}}}\n\n</div>\n\n\n## 次\n"
         );
         assert_eq!(frame(TWO, &places("2", TWO)).unwrap(), expected);
+    }
+
+    #[test]
+    fn the_page_tells_what_the_reader_writes() {
+        let root = crate::system::root::find().unwrap();
+        for (key, kind) in [
+            ("fencing/last-token", "「筋書き」"),
+            ("idempotency/key", "「穴埋め」"),
+            ("consensus/vote", "「Rust」"),
+        ] {
+            assert!(render(&root, key).unwrap().contains(kind), "{key}");
+        }
     }
 
     #[test]

@@ -39,8 +39,10 @@ impl Book {
                 book.write(&name, &text);
             }
         }
+        let list = fs::read_to_string(real.join("exercises.toml")).unwrap();
+        let (_, other_lists) = list.split_once(']').unwrap();
         // 文字列の配列の Debug 出力は、そのまま TOML の配列として読める。
-        book.write("exercises.toml", &format!("exercises = {FOLDERS:?}"));
+        book.write("exercises.toml", &format!("exercises = {FOLDERS:?}{other_lists}"));
         book
     }
 

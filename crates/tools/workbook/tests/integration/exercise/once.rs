@@ -16,11 +16,8 @@ fn the_list_follows_the_reader() {
 
     // 初めは、どれも解いていない。
     let tally = "ステップ 0/11、修了課題 0/3、演習 0/3";
-    book.expect(
-        &[],
-        0,
-        &["- 演習 8-1   Rust", "- ステップ 4       フェンシング", tally, &next("1-1")],
-    );
+    book.expect(&[], 0, &["- ステップ 4        フェンシング", tally, &next("1-1")]);
+    book.expect(&[], 0, &["- 演習 1-1   Rust   残された", "- 演習 8-1   穴埋め ドリフト"]);
 
     // 初めて判定すると、問題が答えの場所にコピーされ、不合格になる。
     book.expect(&[SECOND], 1, &["にコピーした", "✗ ロックサービスの時計が", "length = 30000"]);
@@ -68,6 +65,20 @@ fn a_compile_error_fits_a_screen_and_ends_on_the_page_about_rust() {
     assert_eq!(text.matches("error[").count(), 1, "{text}");
     assert!(text.lines().count() < 24, "{text}");
     assert!(text.lines().last().unwrap().contains("「Rust の読み方」"), "{text}");
+}
+
+#[test]
+fn a_compile_error_about_borrowing_shows_a_way_out() {
+    let book = Book::new();
+    for (body, remedy) in [
+        ("fn f(row: &(Vec<u64>,)) { for _ in row.0 {} } 0", "in &row.0"),
+        ("[1_u64].contains(1_u64); 0", "contains(&1_u64)"),
+        ("fn f(pauses: &[u64]) { pauses.sort() } 0", ".to_vec();"),
+    ] {
+        book.misbehave(body);
+        let text = book.expect(&[SECOND], 1, &[remedy]);
+        assert!(!text.contains("/library/") && text.lines().count() < 24, "{text}");
+    }
 }
 
 #[test]
@@ -213,6 +224,19 @@ fn an_answer_to_a_dropped_exercise_stays_and_is_told_once() {
     let again = book.expect(&[], 0, &[]);
     assert!(!again.contains("lease/expiry"));
     assert_eq!(book.read("answers/lease/expiry.rs"), "解いた");
+}
+
+#[test]
+fn a_dropped_name_gets_a_sentence_and_the_list_and_keeps_its_answer() {
+    let book = Book::new();
+    for key in ["redlock/node", "consensus/commit", "calling-code/name"] {
+        let file = format!("answers/{key}.rs");
+        book.write(&file, "解いた");
+        for arguments in [&[key][..], &[key, "--watch"], &["hint", key], &["reset", key]] {
+            book.expect(arguments, 1, &[&format!("{key} は、本からなくなった"), "- 演習 8-1"]);
+            assert_eq!(book.read(&file), "解いた");
+        }
+    }
 }
 
 #[test]
