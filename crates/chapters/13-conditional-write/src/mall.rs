@@ -24,7 +24,7 @@ const LOCK_DELAY: u64 = 15;
 const SOON: u64 = 12;
 /// 長く遅れた 97 が届くか、止まっていた A が再開する時刻。
 const LATE: u64 = 40;
-/// 正本の値を送る時刻。
+/// 正本の値を送る間隔。描くのは、モールに値が届いたあとの回だけである。
 const SYNC: u64 = 60;
 const _: () = assert!(
     EXPIRY - 1 <= SOON && EXPIRY - 1 <= LATE && EXPIRY <= SYNC,
@@ -163,10 +163,7 @@ impl World {
             Delay::Paused => Event::Pause,
             Delay::Short | Delay::Long => Event::Send(A),
         };
-        let mut agenda = BTreeSet::from([(EXPIRY - 1, first), (EXPIRY, Event::Expire)]);
-        if defence == Defence::Sync {
-            agenda.insert((SYNC, Event::Sync));
-        }
+        let agenda = BTreeSet::from([(EXPIRY - 1, first), (EXPIRY, Event::Expire)]);
 
         let mut world = World {
             defence,
@@ -311,6 +308,9 @@ impl World {
     fn land(&mut self, client: Client, sent: usize) {
         self.pen.arrow_since(sent, [self.sender(client), MALL], true, "上書き");
         self.pen.say(&format!("{} の {} がモールに届いた。", client.name, client.stock));
+        if self.defence == Defence::Sync {
+            self.agenda.insert((self.now.next_multiple_of(SYNC), Event::Sync));
+        }
         self.store(client);
 
         // モールの応答は、すぐにゲートウェイへ戻る。

@@ -8,8 +8,8 @@ use crate::server::Server;
 
 /// リースの長さ。単位は秒。
 pub const LEASE: Time = 3;
-/// 調べる時刻の上限。単位は秒。
-pub const HORIZON: Time = 7;
+/// 調べる時刻の上限。単位は秒。昇格のあとの待ちと、その次のリースが終わるところまで含める。
+pub const HORIZON: Time = 2 * LEASE + 1;
 /// エポックを置く桁。調べる範囲では、下の桁はあふれない。
 const EPOCH: u64 = 100;
 

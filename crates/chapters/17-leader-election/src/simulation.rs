@@ -19,9 +19,8 @@ const PAST_LEADERS: u64 = 7;
 /// 取得してから、在庫を読むまでと書くまでの秒数。
 const READ_AFTER: Time = 1;
 const WRITE_AFTER: Time = 3;
-/// A が一時停止する秒数と、一時停止のない筋書きを実行する秒数。
+/// A が一時停止する秒数。
 const PAUSE: Time = 20;
-const LENGTH: Time = 60;
 /// どの筋書きも、この秒数で打ち切る。
 const LONGEST: Time = 3600;
 
@@ -111,8 +110,19 @@ impl Scenario {
     }
 
     /// 選出を動かす秒数。一時停止の筋書きでは、A が再開するまでである。
+    /// ほかの筋書きでは、遅いだけの引き継ぎを害としないように、設定にある待ちをすべて足す。
     fn length(&self) -> Time {
-        if self.pauses() { self.onset.saturating_add(PAUSE) } else { LENGTH }
+        let handover = [self.timing.give_up_after(), self.drain, self.patience()];
+        let waits: &[Time] = if self.pauses() { &[PAUSE] } else { &handover };
+        waits.iter().copied().fold(self.onset, Time::saturating_add)
+    }
+
+    /// B が `lease_duration` を数え終えるのにかかる、真の秒数。
+    /// 止まった時計は待っても進まないので、正しい時計の分だけ待つ。
+    fn patience(&self) -> Time {
+        let Clock { ticks, per, .. } =
+            if self.clock.ticks == 0 { Clock::RIGHT } else { self.clock };
+        self.timing.lease_duration.saturating_mul(per.max(1).into()).div_ceil(ticks.into())
     }
 
     /// A が一時停止する筋書きか。在庫が登場するのは、この筋書きだけである。
@@ -320,7 +330,10 @@ impl Simulation {
 
     /// B の選出のスレッド。
     fn campaign(&mut self) {
-        let now = self.scenario.clock.reads(self.now);
+        // 時計は零より前を指せない。遅らせた時計が止まって見えないように、その分だけ前から動かしておく。
+        let clock = self.scenario.clock;
+        let uptime = Time::from(clock.offset.unsigned_abs()) * Time::from(clock.per.max(1));
+        let now = clock.reads(uptime + self.now);
         self.candidate.observe(self.lease, now);
         let is_leader = self.lease.holder_identity == Some(B);
         if !is_leader && self.candidate.may_take(self.scenario.timing, now) {

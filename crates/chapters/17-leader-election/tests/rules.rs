@@ -73,11 +73,43 @@ fn only_an_epoch_that_never_goes_back_survives_a_deletion() {
 }
 
 #[test]
-fn a_lease_longer_than_the_run_ends_with_no_successor() {
-    let timing = Timing { lease_duration: 100, ..Timing::KUBERNETES };
-    let run = Scenario { timing, ..Scenario::CUT }.run("");
-    assert_eq!(run.judged.timeline.outcome, "60 秒たっても、B は引き継がなかった");
+fn a_long_lease_is_judged_by_its_margin() {
+    let ending = |lease_duration, renew_deadline| {
+        let timing = Timing { lease_duration, renew_deadline, ..CUT.timing };
+        last_line(Scenario { timing, ..CUT })
+    };
+    assert_eq!(ending(60, 55), HANDED_OVER);
+    assert_eq!(ending(60, 59), "結末: 【害】2 つのワーカーが、3 秒の間、同時に動いた");
+    assert_eq!(ending(100, 10), HANDED_OVER);
+    assert_eq!(ending(3000, 2995), HANDED_OVER);
+    let cut = ending(3600, 3595);
+    assert!(cut.ends_with("打ち切った。3600 秒の時点で、筋書きはまだ途中である"), "{cut}");
 }
+
+#[test]
+fn a_late_incident_and_a_long_drain_are_seen_to_the_end() {
+    assert_eq!(last_line(Scenario { onset: 100, ..CUT }), HANDED_OVER);
+    let slow = Scenario { drain: 100, ..CUT };
+    assert_eq!(last_line(slow), "結末: 【害】2 つのワーカーが、97 秒の間、同時に動いた");
+    let incident = Incident::Shutdown { waits: true };
+    assert_eq!(last_line(Scenario { incident, ..slow }), HANDED_OVER);
+}
+
+#[test]
+fn a_slow_clock_only_delays_the_successor() {
+    let clock = Clock::with_rate((1, 5));
+    assert_eq!(last_line(Scenario { clock, ..CUT }), HANDED_OVER);
+    assert_eq!(last_line(Scenario { clock, ..PAUSED }), "結末: A だけが出荷し、在庫は 97 になった");
+}
+
+#[test]
+fn a_clock_set_back_changes_nothing() {
+    let text = |clock| Scenario { clock, ..CUT }.run("").judged.timeline.text();
+    assert_eq!(text(Clock::off_by(-3600)), text(Clock::RIGHT));
+}
+
+/// ワーカーが重ならずに引き継いだ実行の、結末の行。
+const HANDED_OVER: &str = "結末: A のワーカーが止まってから、B が引き継いだ";
 
 /// エポックをカウンターで作り、A が一時停止する筋書き。
 const PAUSED: Scenario =
@@ -112,6 +144,8 @@ fn a_pause_shorter_than_the_lease_needs_no_successor() {
 fn a_candidate_that_never_takes_over_is_not_safe() {
     let stopped = Scenario { clock: Clock::with_rate((0, 1)), epoch: Epoch::None, ..PAUSED };
     assert_eq!(last_line(stopped), "結末: 【害】23 秒たっても、B は引き継がなかった");
+    let isolated = Scenario { incident: Incident::Cut, ..stopped };
+    assert_eq!(last_line(isolated), "結末: 【害】32 秒たっても、B は引き継がなかった");
 }
 
 #[test]
@@ -136,6 +170,6 @@ fn a_pause_that_never_comes_is_cut_off() {
 
 #[test]
 fn an_overlap_that_outlasts_the_run_is_cut_off() {
-    let line = last_line(Scenario { drain: 100, ..CUT });
+    let line = last_line(Scenario { drain: u64::MAX, ..CUT });
     assert!(line.contains("【害】") && line.contains("打ち切った"), "{line}");
 }

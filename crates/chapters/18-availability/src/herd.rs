@@ -23,8 +23,8 @@ const RENEW_INTERVAL: Time = 5 * SECOND;
 const TIMEOUT: Time = SECOND;
 /// サービスが止まる時刻。
 pub(crate) const ONSET: Time = 10 * SECOND;
-/// 復旧のあと、実行を続ける長さ。
-const WATCH: Time = 180 * SECOND;
+/// 復旧のあと、実行を続ける長さ。古いセッションの失効と、戻ったことの確認に、1 リースずつ要る。
+const WATCH: Time = 150 * SECOND + 2 * LEASE;
 /// サービスが 1 ステップで処理できるリクエストの数。毎秒 300 件に当たる。
 const CAPACITY: usize = 30;
 
@@ -53,8 +53,10 @@ pub struct Recovery {
     pub valid: Vec<usize>,
     /// 自分で数えた期限が、一度でも切れたクライアントの数
     pub expired: usize,
-    /// 復旧の何秒後から、実行の終わりまで全員が有効な持ち主だったか。全員が戻らなければ `None`
+    /// 復旧の何秒後から、実行の終わりまで全員が有効な持ち主だったか。終わりまでに戻らなければ `None`
     pub seconds: Option<usize>,
+    /// 持ち主が残らず、処理を待つリクエストも減っていないか。そうでなければ、待てば戻るかもしれない
+    pub is_stuck: bool,
 }
 
 // ANCHOR: backoff
@@ -134,6 +136,7 @@ pub fn run(outage: Time, retry: Retry, session: Session) -> Recovery {
     let mut members: Vec<Member> = (0..RENEW_INTERVAL).cycle().take(CLIENTS).map(member).collect();
 
     let mut queue = VecDeque::new();
+    let mut halfway_backlog = 0;
     let mut valid = Vec::new();
     // どのマシンでも同じ図になるように、乱数の種は固定する。
     let mut random = Pcg32::new(1, 0);
@@ -161,6 +164,9 @@ pub fn run(outage: Time, retry: Retry, session: Session) -> Recovery {
             queue.clear();
         }
         serve(&mut queue, &mut members, session, now);
+        if now == restart + WATCH / 2 {
+            halfway_backlog = queue.len();
+        }
 
         // 1 秒ごとに、有効な持ち主を数える。
         if now.is_multiple_of(SECOND) {
@@ -171,7 +177,8 @@ pub fn run(outage: Time, retry: Retry, session: Session) -> Recovery {
     // 戻るまでの秒数は、サービスが復旧した時点から数える。
     let seconds = settled_at(&valid[(restart / SECOND) as usize..]);
     let expired = members.iter().filter(|member| member.has_expired).count();
-    Recovery { valid, expired, seconds }
+    let is_stuck = valid.last() == Some(&0) && queue.len() >= halfway_backlog;
+    Recovery { valid, expired, seconds, is_stuck }
 }
 
 /// 1 秒ごとの有効な持ち主の数 `valid` が、何秒目から終わりまで全員のままか。

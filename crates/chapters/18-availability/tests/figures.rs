@@ -1,6 +1,6 @@
 //! 章の図と表。本は、ここで固定したスナップショットから組み立てる。
 
-use availability::herd::{self, Retry, Session};
+use availability::herd::{self, Recovery, Retry, Session};
 use availability::meanwhile::{self, Cause, Policy};
 use availability::placement::Zone::{self, America, EastA, West};
 use availability::placement::{
@@ -9,7 +9,6 @@ use availability::placement::{
 use availability::{graph, picture};
 use chart::{Status, Table, grouped};
 use leader_election::Ending;
-use model_types::Time;
 use pinning::{Figure, Provenance, RunCell, RunTable, pin_figure};
 
 #[test]
@@ -98,12 +97,20 @@ fn expired_holders_all_return_only_with_backoff() {
     ];
     let row = |outage| {
         let [at_once, backoff, new_session] =
-            retries.map(|(_, retry, session)| recovery_cell(outage, retry, session));
+            retries.map(|(_, retry, session)| recovery_cell(&herd::run(outage, retry, session)));
         [format!("{outage} 秒"), at_once, backoff, new_session]
     };
     let [at_once, backoff, new_session] = retries.map(|(name, ..)| name);
     let table = Table::of(["停止", at_once, backoff, new_session], outage_seconds.map(row));
     pin_figure!(Figure::table("outages", Provenance::Model, table));
+}
+
+#[test]
+fn a_recovery_still_under_way_is_told_as_cut_off() {
+    let cell =
+        |retry| recovery_cell(&Recovery { seconds: None, ..herd::run(20, retry, Session::Same) });
+    assert_eq!(cell(Retry::Backoff), "✗ 1,000 台が失効、戻るのを見届けずに打ち切った");
+    assert_eq!(cell(Retry::AtOnce), "✗ 1,000 台が失効、戻らない");
 }
 
 /// 故障に耐えるかどうかを示すセル。
@@ -124,12 +131,12 @@ fn time_cell(placement: Placement) -> String {
 }
 
 /// 1 回の実行で、何台が失効し、何秒で戻ったかを示すセル。
-fn recovery_cell(outage: Time, retry: Retry, session: Session) -> String {
-    let run = herd::run(outage, retry, session);
+fn recovery_cell(run: &Recovery) -> String {
     let count = grouped(run.expired);
     let words = match run.seconds {
         Some(0) if run.expired == 0 => "失効なし".to_owned(),
         Some(seconds) => format!("{count} 台が失効、{seconds} 秒で戻る"),
+        None if !run.is_stuck => format!("{count} 台が失効、戻るのを見届けずに打ち切った"),
         None if run.expired == 0 => "全員は持ち主に戻らない".to_owned(),
         None => format!("{count} 台が失効、戻らない"),
     };

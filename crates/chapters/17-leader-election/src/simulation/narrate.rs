@@ -5,7 +5,7 @@ use model_types::Client::{self, A, B};
 use model_types::{Token, belief_bar, holder_bar, show_believers};
 use pinning::{Judged, Progress};
 
-use super::{LEASE, PAUSE, Run, Scenario, Simulation};
+use super::{LEASE, LONGEST, PAUSE, Run, Simulation};
 
 impl Simulation {
     /// いまの 1 秒の、ワーカーの重なりと A の様子を控える。
@@ -73,25 +73,31 @@ impl Simulation {
         self.pen.end(self.now);
     }
 
+    /// 筋書きの途中で、実行が終わったか。長さは多めに見積もるので、上限を超えても済んでいることがある。
+    fn is_midway(&self) -> bool {
+        let has_successor = !self.scenario.pauses() && self.workers.has(B);
+        if has_successor { self.workers.has(A) } else { self.scenario.length() > LONGEST }
+    }
+
     /// A は障害までリーダーとして働き、B は引き継ぎ、どちらも自分の注文を片づけたか。
     fn progress(&self) -> Progress {
-        let Scenario { timing, onset, .. } = self.scenario;
+        let onset = self.scenario.onset;
         let length = self.scenario.length();
-        let is_overlapping = !self.scenario.pauses() && self.workers.has(A) && self.workers.has(B);
-        if self.now < length || is_overlapping {
-            return Progress::CutOff(format!("{} 秒の時点で、筋書きはまだ途中である", self.now));
+        let is_taken_over = matches!(self.lease.holder_identity, Some(B));
+        if self.is_midway() {
+            let end = length.min(LONGEST);
+            return Progress::CutOff(format!("{end} 秒の時点で、筋書きはまだ途中である"));
         }
         if let Some(at) = self.faltered_at {
             let outcome =
                 format!("障害は {onset} 秒に始まるのに、A は {at} 秒にはもう働けなかった");
             return Progress::stalled("A が障害の前に止まる", outcome);
         }
-        let is_taken_over = matches!(self.lease.holder_identity, Some(B));
         match (self.scenario.pauses(), is_taken_over) {
             (false, true) => Progress::Done,
             (true, true) => self.stock.progress(&[A, B]),
-            // リースより短い一時停止なら、A がリーダーのままでよい。
-            (true, false) if PAUSE < timing.lease_duration => self.stock.progress(&[A]),
+            // B が数え終える前に再開するなら、A がリーダーのままでよい。
+            (true, false) if PAUSE < self.scenario.patience() => self.stock.progress(&[A]),
             (_, false) => Progress::stalled(
                 "引き継がない",
                 format!("{length} 秒たっても、B は引き継がなかった"),
