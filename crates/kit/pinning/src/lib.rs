@@ -32,16 +32,23 @@ pub use searches::Searches;
 pub use snapshot_format::{Provenance, lines};
 pub use sources::{check_sources, renew_sources};
 
+use std::collections::BTreeSet;
 use std::io::Write as _;
 use std::path::Path;
+use std::sync::Mutex;
 
 use serde::Deserialize;
 
 /// このテストが見せるのは記録だと知らせる。`renewal` は、記録を取り直すコマンドである。
+/// テストの結果が埋もれないように、同じコマンドは 1 回だけ知らせる。
 pub fn shows_a_record(renewal: &str) {
+    static TOLD: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+    if TOLD.lock().is_ok_and(|mut told| !told.insert(renewal.to_owned())) {
+        return;
+    }
     let thread = std::thread::current();
     announce(&format!(
-        "{} は保存した記録を使うので、規則を変えた結果は、取り直すまで分からない:\n  {renewal}",
+        "{} のように保存した記録を使うテストでは、規則を変えた結果は、取り直すまで分からない:\n  {renewal}",
         thread.name().unwrap_or("このテスト")
     ));
 }

@@ -64,3 +64,15 @@ fn one_item_takes_one_line_and_is_read_back() {
          git restore で戻すか、記録を取るテストに INSTA_UPDATE=always をつけて作り直す。"
     );
 }
+
+/// 知らせは cargo を通さずに書かれるので、このテストを子プロセスで動かして読む。
+#[test]
+fn a_renewing_command_is_announced_once() {
+    if std::env::var_os("ANNOUNCING").is_some() {
+        return ["renew-a", "renew-b", "renew-a"].into_iter().for_each(pinning::shows_a_record);
+    }
+    let mut child = std::process::Command::new(std::env::current_exe().unwrap());
+    child.arg("a_renewing_command_is_announced_once").env("ANNOUNCING", "1");
+    let text = String::from_utf8(child.output().unwrap().stdout).unwrap();
+    assert_eq!(["renew-a", "renew-b"].map(|it| text.matches(it).count()), [1, 1], "{text}");
+}
