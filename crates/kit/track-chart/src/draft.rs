@@ -12,9 +12,12 @@ use crate::view::{Tokens, View};
 
 // レーンの名前。
 pub(crate) const BAND: &str = model_types::DOUBLE_ACQUISITION;
-pub(crate) const LOCK: &str = "ロック";
-pub(crate) const STOCK: &str = "在庫";
-pub(crate) const MACHINE: &str = "検品機";
+/// ロックサーバーのレーン。
+pub const LOCK: &str = "ロック";
+/// ストアのレーン。
+pub const STOCK: &str = "在庫";
+/// 検品機のレーン。
+pub const MACHINE: &str = "検品機";
 pub(crate) const WAREHOUSE: &str = "倉庫";
 
 /// 1 秒の長さ。

@@ -12,6 +12,7 @@ mod mistakes;
 mod view;
 
 pub use chart::Timeline;
+pub use draft::{LOCK, MACHINE, STOCK};
 pub use live::draw_live;
 pub use view::{Tokens, View};
 
@@ -59,10 +60,19 @@ pub fn draw_finished(trace: &Trace, view: View) -> Timeline {
 
 /// 初めの `count` 個の出来事を描く。結末は、実行の全体から求める。
 fn draw_first(count: usize, trace: &Trace, view: View) -> Timeline {
+    marks::conclude(draft_first(count, trace, view), trace)
+}
+
+/// 初めの `count` 個の出来事が、[`draw`] の図の何手目までに当たるか。
+pub fn steps_of_first(count: usize, trace: &Trace, view: View) -> usize {
+    draft_first(count, trace, view).pen.number() - 1
+}
+
+fn draft_first(count: usize, trace: &Trace, view: View) -> Draft {
     let events = &trace.events[..count];
     let mut draft = Draft::new(trace, events, view);
     for (index, event) in events.iter().enumerate() {
         draft.add(event, events.get(index + 1));
     }
-    marks::conclude(draft, trace)
+    draft
 }

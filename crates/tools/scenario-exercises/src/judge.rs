@@ -1,17 +1,29 @@
 //! 答えの筋書きを、誤ったプログラムと章のプログラムで実行する。
 
+use std::collections::BTreeSet;
+
 use chart::{Effect, Impact};
-use track::engine::{Finding, Line, Script, Setup, Trace};
+use track::engine::{Action, Delivery, Event, EventKind, Line, Script, Setup, Trace};
 use track::judge::STEPS;
-use track_chart::{Timeline, draw};
+use track_chart::{Timeline, draw, steps_of_first};
 
 use crate::catalog::Exercise;
+use crate::goal::Evidence;
 
 /// 合否と、読者に見せる時系列と文。
 #[derive(Debug)]
 pub(crate) enum Verdict {
     Passed(String),
     Failed(String),
+}
+
+/// 答えを、同僚のプログラムで最後まで実行したもの。
+struct Played {
+    trace: Trace,
+    /// 答えの行が起こした出来事の数
+    written: usize,
+    /// 行の番号と、章のプログラムでそれに当たる手
+    counterparts: Vec<(usize, Action)>,
 }
 
 impl Exercise {
@@ -22,76 +34,133 @@ impl Exercise {
     }
 
     pub(crate) fn judge(&self, answer: &str) -> Verdict {
-        let (trace, written) = match self.play_wrong(answer) {
+        let Played { trace, written, counterparts } = match self.play_wrong(answer) {
             Ok(played) => played,
             Err(report) => return Verdict::Failed(report),
         };
-        let goal = &self.goal;
-        let report = format!("同僚のプログラム\n{}", self.text(&self.draw(&trace), written));
-        let is_goal = |(_, it): &_| matches!(it, Finding::Harm(harm) if (goal.is_met_by)(harm));
-        if !trace.findings().iter().any(is_goal) {
+        let name = self.goal.name;
+        let evidence = (self.goal.find)(&trace);
+        let report = format!("同僚のプログラム\n{}", self.report(&trace, &evidence, written));
+        if evidence.event.is_none() {
+            let why = evidence.sentence;
             return Verdict::Failed(format!(
-                "{report}✗ 起こしたい{}は、まだ起きていない。",
-                goal.name
+                "{report}✗ 起こしたい{name}は、まだ起きていない。{why}"
             ));
         }
         if !self.is_mended {
             return Verdict::Passed(report.trim_end().to_owned());
         }
 
-        let (own, skipped) = self.play_own(answer);
-        let timeline = self.draw(&own);
-        if own.harm(goal.view.properties).is_none() {
+        let (own, skipped) = self.play_own(&counterparts);
+        let evidence = (self.goal.find)(&own);
+        if evidence.event.is_none() {
+            let why = evidence.sentence;
             return Verdict::Passed(format!(
-                "{report}この章のプログラムなら、{}。{skipped}",
-                timeline.outcome
+                "{report}{skipped}この章のプログラムなら、{name}は起きない。{why}"
             ));
         }
         Verdict::Failed(format!(
-            "{report}\nこの章のプログラム\n{}✗ この筋書きは、この章のプログラムにも害を出す。{skipped}\n\
-             同僚のプログラムだけを壊す筋書きを探す。",
-            self.text(&timeline, 0)
+            "{report}\nこの章のプログラム\n{}{skipped}\
+             ✗ この章のプログラムでも{name}が起きる。同僚のものだけを壊す筋書きを探す。\n{}",
+            self.report(&own, &evidence, 0),
+            self.weakness
         ))
     }
 
+    /// 目標の害に印をつけた時系列と、ほかの害を別の事故として挙げる行。
+    fn report(&self, trace: &Trace, evidence: &Evidence, written: usize) -> String {
+        let goal = &self.goal;
+        let view = goal.view.showing_faults(trace);
+        let mut timeline = draw(trace, view);
+        let effects = timeline.steps.iter().flat_map(|step| &step.effects);
+        let harms = effects.filter(|it| it.impact == Impact::Harm);
+        let mut others = BTreeSet::from_iter(harms.map(|it| it.label.clone()));
+        let is_marked = others.remove(goal.label);
+        if !is_marked && let Some(index) = evidence.event {
+            let step = &mut timeline.steps[steps_of_first(index + 1, trace, view)];
+            step.effects.push(Effect::harm(goal.lane, goal.label));
+            timeline.outcome = format!("{}\n{}", evidence.sentence, timeline.outcome);
+        }
+
+        let mut text = self.text(&timeline, steps_of_first(written, trace, view));
+        if !others.is_empty() {
+            let others = Vec::from_iter(others).join("」と「");
+            text += &format!("「{others}」は別の事故で、合否には数えない。\n");
+        }
+        text
+    }
+
     /// 端末に出す時系列。合否を決めた手が画面の上へ流れないように、そのあとを省く。
-    /// 害がなければ、最後の保護と、読者の書いた `written` 手までを残す。保護もなければ、省かない。
+    /// 目標の害がなければ、最後の印と、読者の書いた `written` 手までを残す。印もなければ、省かない。
     fn text(&self, timeline: &Timeline, written: usize) -> String {
         let steps_with = |is_wanted: &dyn Fn(&Effect) -> bool| -> Vec<usize> {
             let has = |number: &usize| timeline.steps[*number].effects.iter().any(is_wanted);
             (0..=timeline.len()).filter(has).collect()
         };
         let goal = steps_with(&|it| it.label == self.goal.label).first().copied();
-        let harm = steps_with(&|it| it.impact == Impact::Harm).pop();
-        let protection = steps_with(&|_| true).pop().map(|last| last.max(written));
-        timeline.text_until(goal.or(harm).or(protection).unwrap_or(timeline.len()))
+        let last_mark = steps_with(&|_| true).pop().map(|last| last.max(written));
+        timeline.text_until(goal.or(last_mark).unwrap_or(timeline.len()))
     }
 
-    /// 最後までの実行と、そのうち答えの行が進めた手の数。
     /// エラーは、起こせない手までの時系列と、その行を指す文である。
-    fn play_wrong(&self, answer: &str) -> Result<(Trace, usize), String> {
+    fn play_wrong(&self, answer: &str) -> Result<Played, String> {
         let mut script = Script::new(&self.wrong, Setup::STORY.ttl);
-        for line in Line::all(answer) {
-            let played = line.action().and_then(|it| script.play(it).map_err(|it| it.to_string()));
-            if let Err(reason) = played {
-                let drawn = self.draw(&script.trace(""));
-                let so_far = Timeline { outcome: String::new(), ..drawn };
-                let so_far = so_far.text_until(so_far.len());
-                return Err(format!("ここまでの時系列\n{so_far}✗ {}", line.blame(&reason)));
-            }
+        if self.names_each_process {
+            script.name_each_process();
         }
-        let written = self.draw(&script.trace("")).len();
+        let mut counterparts = Vec::new();
+        for line in Line::all(answer) {
+            let action = self.play_line(&mut script, line).map_err(|reason| {
+                format!("ここまでの時系列\n{}✗ {}", self.so_far(&script), line.blame(&reason))
+            })?;
+            counterparts.push((line.number, self.counterpart(action, &script)));
+        }
+        let written = script.run().events().len();
         script.finish();
-        Ok((script.trace(""), written))
+        Ok(Played { trace: script.trace(""), written, counterparts })
+    }
+
+    fn play_line(&self, script: &mut Script, line: Line) -> Result<Action, String> {
+        let action = line.action()?;
+        if !(self.allows)(action) {
+            return Err("この演習では使えない手である。書ける手は、ファイルの先頭にある。".into());
+        }
+        script.play(action).map_err(|reason| reason.to_string())?;
+        Ok(action)
+    }
+
+    fn so_far(&self, script: &Script) -> String {
+        let trace = script.trace("");
+        let mut timeline = draw(&trace, self.goal.view.showing_faults(&trace));
+        timeline.outcome.clear();
+        timeline.text_until(timeline.len())
+    }
+
+    /// `script` でいま実行した `action` に当たる、章のプログラムの手。
+    /// 章のワーカーにない呼び出しを待つと注文を終えてしまうので、その次の呼び出しの直前で止める。
+    fn counterpart(&self, action: Action, script: &Script) -> Action {
+        let Some([previous, extra, next]) = self.extra_call else { return action };
+        let (client, made) = match action {
+            Action::Before(client, call) if call == extra => (client, 0),
+            Action::Call(client, call, _) if call == extra => (client, 1),
+            _ => return action,
+        };
+        let events = script.run().events().iter().rev().filter(|it| it.client == client);
+        let since_start = events.take_while(|it| it.what != EventKind::Started);
+        let exchanges = since_start.filter_map(Event::exchange);
+        match exchanges.filter(|it| it.delivery != Delivery::Landed).nth(made) {
+            Some(before) if previous.names(before.call) => Action::Before(client, next),
+            _ => action,
+        }
     }
 
     /// 筋書きは誤ったプログラムに合わせてあるので、こちらで起こせない手は飛ばし、そう述べる行も返す。
-    fn play_own(&self, answer: &str) -> (Trace, String) {
+    fn play_own(&self, actions: &[(usize, Action)]) -> (Trace, String) {
         let mut script = Script::new(&self.own, Setup::STORY.ttl);
         let mut skipped = Vec::new();
-        for line in Line::all(answer) {
-            if line.action().is_ok_and(|action| script.play(action).is_err()) {
-                skipped.push(line.number.to_string());
+        for (number, action) in actions {
+            if script.play(*action).is_err() {
+                skipped.push(number.to_string());
             }
         }
         script.finish();
@@ -101,11 +170,7 @@ impl Exercise {
         let lines = skipped.join("、");
         (
             script.trace(""),
-            format!("\n{lines} 行目は、この章のプログラムでは起こせないので飛ばした。"),
+            format!("{lines} 行目は、この章のプログラムでは起こせないので飛ばした。\n"),
         )
-    }
-
-    fn draw(&self, trace: &Trace) -> Timeline {
-        draw(trace, self.goal.view.showing_faults(trace))
     }
 }

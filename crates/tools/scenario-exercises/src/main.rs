@@ -3,6 +3,7 @@
 //! 章のプログラムをリンクするので、`workbook` とは別の実行ファイルにしてある。
 
 mod catalog;
+mod goal;
 mod judge;
 #[cfg(test)]
 mod tests;

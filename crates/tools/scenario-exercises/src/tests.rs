@@ -10,6 +10,14 @@ fn read(path: &str) -> String {
     std::fs::read_to_string(Path::new("../..").join(path)).unwrap()
 }
 
+fn named(name: &str) -> &'static Exercise {
+    EXERCISES.iter().find(|it| it.key.ends_with(name)).unwrap()
+}
+
+fn starter(exercise: &Exercise) -> String {
+    read(&format!("exercises/{:02}-{}/starter.txt", exercise.step, exercise.key))
+}
+
 #[track_caller]
 fn assert_fails(exercise: &Exercise, moves: &str, words: &str) {
     let verdict = exercise.judge(&moves.replace("; ", "\n"));
@@ -18,19 +26,122 @@ fn assert_fails(exercise: &Exercise, moves: &str, words: &str) {
     assert!(is_told, "{}\n{moves}\n{verdict:?}", exercise.key);
 }
 
+#[track_caller]
+fn assert_passes(exercise: &Exercise, moves: &str, words: &str) {
+    let verdict = exercise.judge(&moves.replace("; ", "\r\n"));
+    let is_told = matches!(&verdict, Verdict::Passed(it) if it.contains(words));
+    assert!(is_told, "{}\n{moves}\n{verdict:?}", exercise.key);
+}
+
 #[test]
-fn the_solution_and_another_answer_pass() {
-    let others = [
+fn the_solution_and_another_answer_pass_with_the_harm_marked() {
+    let others: [_; EXERCISES.len()] = [
+        "order B 9; wait 7; order C 1; crash B",
+        "order A 6; wait 11; order B 1",
         "order A 3; hold A WRITE; order B 5",
+        "order A 3; after A INSPECT; before A ACQUIRE; pause A; order B 5",
+        "order A 3; after A READ; pause A; wait 9; resume A; order B 5",
         "order A 3; hold A WRITE; hold A WRITE; order B 5; after B WRITE; land; land",
         "order B 5; hold B WRITE; pause B; order A 3; after A READ; land",
         "order A 3; hold A WRITE; hold A RELEASE; after A INSPECT; land; land; order C 1",
         "order A 3; after A INSPECT; pause A; restart lock; order B 5; after B INSPECT; resume A",
     ];
     for (exercise, other) in EXERCISES.iter().zip(others) {
-        for answer in [exercise.solution, &other.replace("; ", "\r\n")] {
-            let verdict = exercise.judge(answer);
-            assert!(matches!(verdict, Verdict::Passed(_)), "{answer}\n{verdict:?}");
+        for answer in [exercise.solution, other] {
+            assert_passes(exercise, answer, &format!("  【害】{}", exercise.goal.label));
+        }
+    }
+}
+
+#[test]
+fn workers_move_in_the_order_written() {
+    let zombies = "order A 3; before A WRITE; pause A; order B 5; before B WRITE; pause B; \
+                   order C 1; after C WRITE";
+    assert_passes(named("last-token"), &format!("{zombies}; resume A; resume B"), "");
+    assert_fails(named("last-token"), &format!("{zombies}; resume B; resume A"), "拒否された。");
+
+    let restarted = "order A 3; before A WRITE; pause A; restart lock; wait 10";
+    assert_passes(named("save-on-release"), &format!("{restarted}; order B 5; resume A"), "");
+    assert_fails(named("save-on-release"), &format!("{restarted}; resume A; order B 5"), "まだ");
+}
+
+#[test]
+fn a_process_keeps_its_name_until_it_crashes() {
+    let again = "order A 3; hold A RELEASE; wait 4; order A 2; after A INSPECT; land; order B 5";
+    assert_passes(named("process-id"), again, "");
+    let crashed = "order A 3; hold A RELEASE; crash A; after A INSPECT; land; order B 5";
+    assert_fails(named("process-id"), crashed, "解放 拒否");
+}
+
+#[test]
+fn another_accident_is_named_and_does_not_disqualify() {
+    let moves = "order A 3; lose A WRITE; hold A RELEASE; after A INSPECT; land; order B 5";
+    assert_passes(named("process-id"), moves, "「二重の反映」は別の事故");
+}
+
+#[test]
+fn a_lost_update_counts_even_when_a_double_deduction_hides_it() {
+    for count in [1, 3, 5] {
+        let moves = format!("order A 3; lose A WRITE; after A READ; pause A; order B {count}");
+        assert_passes(named("late-token"), &moves, "A の 94 が、B の引いた分を消した。");
+    }
+}
+
+#[test]
+fn a_paused_inspector_overlaps_in_the_chapters_program_too() {
+    let moves = "order A 3; before A INSPECT; pause A; order B 5; after B INSPECT; resume A";
+    assert_fails(named("process-id"), moves, "この章のプログラムでも検品の重なりが起きる。");
+}
+
+#[test]
+fn stopping_at_a_call_that_the_chapters_worker_lacks_does_not_spare_it() {
+    for how in ["before", "after"] {
+        let moves = format!(
+            "order A 3; after A INSPECT; {how} A ACQUIRE; pause A; order B 5; after B READ; resume A"
+        );
+        assert_fails(named("late-token"), &moves, "第 5 章で直す事故");
+    }
+}
+
+#[test]
+fn only_the_wait_after_the_holders_crash_is_a_handover() {
+    let exercise = named("added-expiry");
+    assert_fails(exercise, "order A 2; before A WRITE; crash A", "26 秒後に空いた。");
+    assert_fails(exercise, "order A 30; order B 1; wait 9; crash B", "持ち主が落ちていない。");
+}
+
+#[test]
+fn the_moves_that_a_starter_lists_are_those_that_its_exercise_allows() {
+    let moves =
+        ["lose A WRITE", "hold A WRITE", "pause A", "crash A", "redeliver A B", "restart lock"];
+    for exercise in &EXERCISES {
+        for line in moves {
+            let screen = screen(exercise, &format!("order A 3\n{line}")).concat();
+            let is_listed = starter(exercise).contains(&format!("#   {line} "));
+            assert_ne!(screen.contains("使えない手"), is_listed, "{} {line}", exercise.key);
+        }
+    }
+}
+
+/// 解答の 1 行を、別の手に替えるか、その前に別の手を足す。
+#[test]
+fn no_verdict_denies_what_its_table_shows() {
+    let edits =
+        ["", "wait 9", "lose A WRITE", "hold A WRITE", "crash A", "redeliver A C", "order C 3"];
+    for exercise in &EXERCISES {
+        let lines = Vec::from_iter(exercise.solution.lines().filter(|it| !it.starts_with('#')));
+        for (index, edit) in (0..lines.len()).flat_map(|index| edits.map(|it| (index, it))) {
+            for rest in [index, index + 1] {
+                let answer = [&lines[..index], &[edit], &lines[rest..]].concat().join("\n");
+                let screen = screen(exercise, &answer).join("\n");
+                let is_marked = screen.contains(&format!("  【害】{}", exercise.goal.label));
+                let is_denied = screen.contains("まだ起きていない");
+                assert!(
+                    is_marked != is_denied || screen.contains("行目の「"),
+                    "{answer}\n{screen}"
+                );
+                assert!(!(is_denied && screen.contains("  A と B ")), "{answer}\n{screen}");
+            }
         }
     }
 }
@@ -38,8 +149,7 @@ fn the_solution_and_another_answer_pass() {
 #[test]
 fn the_starter_and_an_empty_file_fail() {
     for exercise in &EXERCISES {
-        let starter = read(&format!("exercises/{:02}-{}/starter.txt", exercise.step, exercise.key));
-        assert_fails(exercise, &starter, "まだ起きていない。");
+        assert_fails(exercise, &starter(exercise), "まだ起きていない。");
         assert_fails(exercise, "", "まだ起きていない。");
     }
 }
@@ -61,24 +171,29 @@ fn moves_in(test: &str) -> String {
 }
 
 #[test]
-fn the_moves_of_the_chapters_own_tests_solve_only_the_first_exercise() {
+fn the_moves_of_the_chapters_own_tests_solve_only_the_warm_up() {
     for exercise in &EXERCISES {
         let (chapter, _) = exercise.key.split_once('/').unwrap();
         let tests = read(&format!("chapters/{:02}-{chapter}/tests/chapter.rs", exercise.step));
         let solves = |test| matches!(exercise.judge(&moves_in(test)), Verdict::Passed(_));
-        assert_eq!(tests.split("#[test]").any(solves), exercise.step == 3, "{chapter}");
+        assert_eq!(
+            tests.split("#[test]").any(solves),
+            exercise.key.ends_with("renew-first"),
+            "{}",
+            exercise.key
+        );
     }
 }
 
 #[test]
 fn another_harm_than_the_stated_one_does_not_pass() {
-    assert_fails(&EXERCISES[0], "order A 3; after A WRITE; crash A", "まだ起きていない。");
+    assert_fails(named("renew-first"), "order A 3; after A WRITE; crash A", "まだ起きていない。");
 }
 
 #[test]
 fn a_scenario_that_also_harms_the_chapters_program_does_not_pass() {
     let moves = "order A 3; before A WRITE; pause A; order B 5; after B READ; resume A";
-    assert_fails(&EXERCISES[1], moves, "この章のプログラムにも害を出す。");
+    assert_fails(named("last-token"), moves, "この章のプログラムでも更新の消失が起きる。");
 }
 
 #[test]
@@ -86,7 +201,7 @@ fn a_move_that_cannot_be_made_is_named_by_its_line() {
     for line in ["resume A", "land", "pause Z", "before A WRTIE", "after A RENEW", "wait 0", "jump"]
     {
         assert_fails(
-            &EXERCISES[1],
+            named("last-token"),
             &format!("order A 3; ; {line}"),
             &format!("3 行目の「{line}」: "),
         );
@@ -95,7 +210,7 @@ fn a_move_that_cannot_be_made_is_named_by_its_line() {
 
 #[test]
 fn a_broken_chapter_is_noticed_before_any_answer() {
-    let [_, fencing, ..] = EXERCISES;
+    let [_, _, _, fencing, ..] = EXERCISES;
     assert!(fencing.is_intact());
     assert!(!Exercise { own: double_acquisition::PROGRAM, ..fencing }.is_intact());
 }
@@ -118,7 +233,7 @@ fn screen(exercise: &Exercise, answer: &str) -> Vec<String> {
 fn the_harm_stays_on_the_last_screen_of_eighty_by_twenty_four() {
     // `--watch` は、判定のあとに 7 行を出す。害の印の上には、その手の行が 3 つまである。
     const ROOM: usize = 24 - 7 - 3;
-    let long_after = "\nwait 30\norder A 1\nwait 30\norder B 1\norder C 1";
+    let long_after = "\nwait 30\nwait 30\norder A 1\nwait 30\norder B 1\norder C 1";
     for exercise in &EXERCISES {
         for answer in [exercise.solution, &format!("{}{long_after}", exercise.solution)] {
             let lines = screen(exercise, answer);
@@ -132,12 +247,12 @@ fn the_harm_stays_on_the_last_screen_of_eighty_by_twenty_four() {
 
 #[test]
 fn an_event_is_wrapped_in_its_column_and_the_written_moves_are_kept() {
-    let starter = read("exercises/04-fencing/last-token/starter.txt");
-    let lines = screen(&EXERCISES[1], &starter);
+    let starter = starter(named("late-token"));
+    let lines = screen(named("late-token"), &starter);
     assert!(lines.contains(&format!("{:39}-> 在庫: 1 < 2 なので拒否", "")), "{lines:#?}");
     // README の最初の演習は、題、4 行の案内とプロンプトを足しても、1 画面に収まる。
     assert!(lines.len() <= 24 - 6, "{lines:#?}");
 
-    let lines = screen(&EXERCISES[1], &format!("{starter}after A WRITE\nafter A WRITE"));
+    let lines = screen(named("late-token"), &format!("{starter}after A WRITE\nafter A WRITE"));
     assert!(lines.iter().any(|it| it.contains("A: 書込 92")), "{lines:#?}");
 }
