@@ -171,7 +171,7 @@ scenario("初めの Tab で、本文へ飛べる", async (page) => {
 scenario("演習には章ごとの番号があり、解答も同じ番号で並ぶ", async (page) => {
   await page.goto("lease.html");
   const exercise = page.locator(".exercise").first();
-  assert.equal(await exercise.locator(".exercise-no").textContent(), "演習 2-1");
+  assert.match(await exercise.locator(".exercise-no").textContent(), /^演習 2-1・穴埋め/);
   const title = await exercise.locator("h3").textContent();
   const hash = await exercise.locator('a[href^="solutions"]').evaluate((link) => link.hash);
 

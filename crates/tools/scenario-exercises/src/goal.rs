@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use model_types::HarmKind;
-use track::engine::{Client, Event, EventKind, Harm, Monitor, Trace, seconds};
+use track::engine::{Client, Event, EventKind, Exchange, Harm, Monitor, Trace, seconds};
 use track::{Call, Ms, Reply, Request, Verb};
 use track_chart::{LOCK, MACHINE, STOCK, View};
 
@@ -47,7 +47,7 @@ pub(crate) const OVERLAP: Goal = Goal {
 };
 
 pub(crate) const SLOW_HANDOVER: Goal = Goal {
-    name: "引き継ぎの遅れ",
+    name: "引き継ぎの遅れ(30 秒以上)",
     label: "引き継ぎの遅れ",
     lane: LOCK,
     find: slow_handover,
@@ -65,7 +65,6 @@ fn lost_update(trace: &Trace) -> Evidence {
     let mut stored = Deducted::new();
     // 誰が、どの注文のために、どの値を読んだときの `stored` か。
     let mut seen = BTreeMap::new();
-    let mut sentence = "ほかの注文を消す書き込みがない。".to_owned();
     for (index, event) in trace.events.iter().enumerate() {
         let (Some(exchange), Some(order)) = (event.exchange(), event.order) else { continue };
         let client = event.client;
@@ -83,13 +82,14 @@ fn lost_update(trace: &Trace) -> Evidence {
                 }
                 stored = written;
             }
-            (Call::Ask(Request::Write { value, .. }), Some(_)) => {
-                sentence = format!("{client} の {value} は拒否された。");
-            }
             _ => {}
         }
     }
-    Evidence { event: None, sentence }
+    averted(
+        trace,
+        &[Verb::Read, Verb::Renew, Verb::Write],
+        "どの書き込みも、先に書かれた注文を引いたあとの在庫から計算している。",
+    )
 }
 
 /// ほかの検品が終わる前に始まった検品を探す。落ちたワーカーの検品は、そこで終わる。
@@ -109,7 +109,30 @@ fn overlap(trace: &Trace) -> Evidence {
         }
         inspecting = Some((client, at + order.inspection));
     }
-    Evidence { event: None, sentence: "検品機は 1 人ずつ使われた。".to_owned() }
+    let mut evidence = averted(trace, &[Verb::Read, Verb::Release], "");
+    evidence.sentence.insert_str(0, "どの検品も、前の検品が終わってから始まった。");
+    evidence
+}
+
+/// 害が起きなかったわけ。`verbs` の呼び出しが拒否されていればそれを挙げ、なければ `otherwise` と述べる。
+fn averted(trace: &Trace, verbs: &[Verb], otherwise: &str) -> Evidence {
+    let mut refused = Vec::new();
+    for event in &trace.events {
+        if let Some(Exchange { call, reply: Some(Reply::Refused | Reply::Stale { .. }), .. }) =
+            event.exchange()
+            && verbs.contains(&call.verb())
+            && let Some((name, _)) = call.to_string().split_once(' ')
+        {
+            refused.push(format!("{} の {name}", event.client));
+        }
+    }
+    refused.dedup();
+    let sentence = if refused.is_empty() {
+        otherwise.to_owned()
+    } else {
+        format!("{} は拒否された。", refused.join(" と "))
+    };
+    Evidence { event: None, sentence }
 }
 
 /// 持ち主が [`SLOW`] 以上のリースを残して落ちたあとの、最初の取得を探す。

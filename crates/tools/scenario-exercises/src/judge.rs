@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use chart::{Effect, Impact};
-use track::engine::{Action, Delivery, Event, EventKind, Line, Script, Setup, Trace};
+use track::engine::{
+    Action, Delivery, Event, EventKind, Harm, Line, Properties, Property, Script, Setup, Trace,
+};
 use track::judge::STEPS;
 use track_chart::{Timeline, draw, steps_of_first};
 
@@ -55,8 +57,10 @@ impl Exercise {
         let evidence = (self.goal.find)(&own);
         if evidence.event.is_none() {
             let why = evidence.sentence;
+            let other = audit(&own).map(|harm| format!("\nただし別の事故で、{harm}"));
+            let other = other.unwrap_or_default();
             return Verdict::Passed(format!(
-                "{report}{skipped}この章のプログラムなら、{name}は起きない。{why}"
+                "{report}{skipped}この章のプログラムなら、{name}は起きない。{why}{other}"
             ));
         }
         Verdict::Failed(format!(
@@ -76,16 +80,20 @@ impl Exercise {
         let harms = effects.filter(|it| it.impact == Impact::Harm);
         let mut others = BTreeSet::from_iter(harms.map(|it| it.label.clone()));
         let is_marked = others.remove(goal.label);
-        if !is_marked && let Some(index) = evidence.event {
-            let step = &mut timeline.steps[steps_of_first(index + 1, trace, view)];
-            step.effects.push(Effect::harm(goal.lane, goal.label));
-            timeline.outcome = format!("{}\n{}", evidence.sentence, timeline.outcome);
+        if let Some(index) = evidence.event {
+            let books = audit(trace)
+                .map_or("在庫も出荷も注文と合った。".into(), |it| it.to_string());
+            timeline.outcome = format!("{}\n最後まで進めると、{books}", evidence.sentence);
+            if !is_marked {
+                let step = &mut timeline.steps[steps_of_first(index + 1, trace, view)];
+                step.effects.push(Effect::harm(goal.lane, goal.label));
+            }
         }
 
         let mut text = self.text(&timeline, steps_of_first(written, trace, view));
         if !others.is_empty() {
             let others = Vec::from_iter(others).join("」と「");
-            text += &format!("「{others}」は別の事故で、合否には数えない。\n");
+            text += &format!("途中で起きる「{others}」は別の事故で、合否には数えない。\n");
         }
         text
     }
@@ -173,4 +181,9 @@ impl Exercise {
             format!("{lines} 行目は、この章のプログラムでは起こせないので飛ばした。\n"),
         )
     }
+}
+
+/// 最後の在庫と出荷の誤りか、終わらなかった注文。
+fn audit(trace: &Trace) -> Option<Harm> {
+    trace.harm(Properties::of(&[Property::Books, Property::Progress])).map(|(_, harm)| harm)
 }

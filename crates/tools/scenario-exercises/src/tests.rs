@@ -88,6 +88,21 @@ fn a_lost_update_counts_even_when_a_double_deduction_hides_it() {
 }
 
 #[test]
+fn the_verdict_tells_the_goals_harm_and_what_averted_it() {
+    let moves = "order B 3; hold B WRITE; restart lock; order A 5; after A WRITE; land";
+    assert_passes(
+        named("save-on-release"),
+        moves,
+        "結末: 【害】B の 97 が、A の引いた分を消した。",
+    );
+    let moves = "order A 3; hold A WRITE; order B 5; after B READ; land";
+    assert_passes(named("register-late"), moves, "ただし別の事故で、在庫は 89 になった。");
+    let renewing = named("renew-first");
+    assert_fails(renewing, &starter(renewing), "A の RENEW は拒否された。");
+    assert_fails(named("process-id"), "order A 3; hold A RELEASE; order A 2", "wait で");
+}
+
+#[test]
 fn a_paused_inspector_overlaps_in_the_chapters_program_too() {
     let moves = "order A 3; before A INSPECT; pause A; order B 5; after B INSPECT; resume A";
     assert_fails(named("process-id"), moves, "この章のプログラムでも検品の重なりが起きる。");

@@ -229,7 +229,9 @@ impl<'a> Script<'a> {
             Action::Order(client, _) | Action::Redeliver(_, client)
                 if world.workers[client as usize].is_some() =>
             {
-                Err(OnThisProgram(format!("{client} は、まだ前の注文を処理している。")))
+                Err(OnThisProgram(format!(
+                    "{client} は、まだ前の注文を処理している。先に wait で終わらせる。"
+                )))
             }
             Action::Redeliver(_, client) if world.queue.iter().any(|job| job.client == client) => {
                 Err(Always(format!(

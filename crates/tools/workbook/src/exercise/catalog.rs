@@ -24,8 +24,7 @@ pub(crate) struct Kind {
 }
 
 impl Kind {
-    const MOVES: Kind =
-        Kind { label: "筋書き", task: "手を並べるだけで、Rust は書かない" };
+    const MOVES: Kind = Kind { label: "筋書き", task: "Rust は書かない" };
     const FILL_IN: Kind =
         Kind { label: "穴埋め", task: "値、式、行の順序だけを直す" };
     const RUST: Kind = Kind { label: "Rust", task: "関数の中身を書く" };

@@ -8,17 +8,15 @@ use crate::exercise::catalog::{Catalog, Kind};
 use crate::preprocess::directives::{self, Directive};
 use crate::preprocess::numbering::Places;
 
-/// 問題の文に続く、種類、コマンド、畳んだヒント、解答へのリンク。
+/// 問題の文に続く、コマンド、畳んだヒント、解答へのリンク。
 ///
 /// # Errors
 /// その名前の演習がないとき、ヒントを読めないとき。
 pub(super) fn render(root: &Path, key: &str) -> Result<String> {
     let catalog = Catalog::open(root)?;
     let hints = catalog.hints(catalog.find(key)?)?;
-    let Kind { label, task } = catalog.kind(key);
     let mut out = format!(
-        "<p data-unsearched>「{label}」の演習である。{task}。</p>\n\n\
-         <div class=\"typed\">\n\n```console\ncargo run -- exercise {key}\n```\n\n</div>\n\n"
+        "<div class=\"typed\">\n\n```console\ncargo run -- exercise {key}\n```\n\n</div>\n\n"
     );
     for (stage, hint) in (1..).zip(hints) {
         out += &format!(
@@ -29,12 +27,12 @@ pub(super) fn render(root: &Path, key: &str) -> Result<String> {
     Ok(out + &format!("[解答を見る](solutions.md#{})", key.replace('/', "-")))
 }
 
-/// `### 題` から `{{#exercise …}}` までを枠で囲み、題の上に番号を置く。
+/// `### 題` から `{{#exercise …}}` までを枠で囲み、題の上に番号と種類を置く。
 /// 見出しには手を入れないので、id は変わらない。
 ///
 /// # Errors
 /// 演習の前に、その演習だけの `### 題` がないとき。
-pub(super) fn frame(markdown: &str, places: &Places) -> Result<String> {
+pub(super) fn frame(root: &Path, markdown: &str, places: &Places) -> Result<String> {
     let mut out = String::new();
     // `markdown` のうち、`out` に書き終えたところ。
     let mut done = 0;
@@ -54,9 +52,11 @@ pub(super) fn frame(markdown: &str, places: &Places) -> Result<String> {
                 found.text
             )
         })?;
+        let Kind { label: kind, task } = Catalog::open(root)?.kind(key);
         out.push_str(&format!(
             "{above}\n<div class=\"exercise\">\n\
-             <p class=\"exercise-no\" data-unsearched>{label}</p>\n\n### {exercise}\n\n</div>\n"
+             <p class=\"exercise-no\" data-unsearched>{label}・{kind}({task})</p>\n\n\
+             ### {exercise}\n\n</div>\n"
         ));
         done = found.range.end;
     }
@@ -90,25 +90,29 @@ mod tests {
         Places::collect(&[(page, markdown.to_owned())], &crate::library::of_this_book()).unwrap()
     }
 
+    fn framed(markdown: &str) -> Result<String> {
+        frame(&crate::system::root::find()?, markdown, &places("2", markdown))
+    }
+
     #[test]
     fn the_frame_holds_the_number_the_title_and_the_statement() {
         let open = "<div class=\"exercise\">\n<p class=\"exercise-no\" data-unsearched>";
+        let kind = "Rust(関数の中身を書く)";
         let expected = format!(
-            "## 演習\n\n{open}演習 2-1</p>\n\n### 甲\n\n文\n\n{{{{#exercise a/x}}}}\n\n</div>\n\n\n\
-             {open}演習 2-2</p>\n\n### 乙\n\n{{{{#exercise a/y}}}}\n\n</div>\n\n\n## 次\n"
+            "## 演習\n\n{open}演習 2-1・{kind}</p>\n\n### 甲\n\n文\n\n{{{{#exercise a/x}}}}\n\n</div>\n\n\n\
+             {open}演習 2-2・{kind}</p>\n\n### 乙\n\n{{{{#exercise a/y}}}}\n\n</div>\n\n\n## 次\n"
         );
-        assert_eq!(frame(TWO, &places("2", TWO)).unwrap(), expected);
+        assert_eq!(framed(TWO).unwrap(), expected);
     }
 
     #[test]
     fn the_page_tells_what_the_reader_writes() {
-        let root = crate::system::root::find().unwrap();
         for (key, kind) in [
-            ("fencing/last-token", "「筋書き」"),
-            ("idempotency/key", "「穴埋め」"),
-            ("consensus/vote", "「Rust」"),
+            ("fencing/last-token", "2-1・筋書き"),
+            ("idempotency/key", "2-1・穴埋め"),
+            ("consensus/vote", "2-1・Rust"),
         ] {
-            assert!(render(&root, key).unwrap().contains(kind), "{key}");
+            assert!(framed(&TWO.replace("a/x", key)).unwrap().contains(kind), "{key}");
         }
     }
 
@@ -126,7 +130,7 @@ mod tests {
     #[test]
     fn an_exercise_without_its_own_title_is_an_error() {
         for markdown in [TWO.replace("### 乙", "乙"), TWO.replace("文", "## 別の節")] {
-            let error = frame(&markdown, &places("2", &markdown)).unwrap_err().to_string();
+            let error = framed(&markdown).unwrap_err().to_string();
             assert!(error.contains("の前に見出しがない。"), "{error}");
         }
     }

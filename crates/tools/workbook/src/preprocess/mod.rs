@@ -193,7 +193,7 @@ impl<'a> Expander<'a> {
         let markdown = includes::name_files(markdown, raw, folder)?;
         let markdown = self.terms.link(&markdown);
         let markdown = predictions::expand(&markdown, page, self.library, &self.places)?;
-        let markdown = exercises::frame(&markdown, &self.places)?;
+        let markdown = exercises::frame(self.root, &markdown, &self.places)?;
         Ok(exercises::number_solutions(markdown, &self.places))
     }
 
