@@ -15,7 +15,7 @@ CREATE TABLE orders (id BIGINT PRIMARY KEY);
 INSERT INTO leases (name) VALUES ('stock');
 INSERT INTO items (sku, stock) VALUES ('X', 100);
 
--- ANCHOR: lease
+-- ANCHOR: acquire
 -- ACQUIRE
 UPDATE leases SET holder = :holder, token = token + 1,
   expires_at = clock_timestamp() + :ms * INTERVAL '1 ms'
@@ -25,7 +25,9 @@ SELECT 'BUSY', holder, token,
   ceil(1000 * extract(epoch FROM expires_at - clock_timestamp()))
 FROM leases WHERE name = :name AND expires_at > clock_timestamp();
 SELECT 'REFUSED'; -- 上の 2 つの文の間に、空いた
+-- ANCHOR_END: acquire
 
+-- ANCHOR: lease
 -- RENEW
 UPDATE leases
 SET expires_at = clock_timestamp() + :ms * INTERVAL '1 ms'
