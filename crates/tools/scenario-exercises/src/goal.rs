@@ -76,8 +76,11 @@ fn lost_update(trace: &Trace) -> Evidence {
                 let read = seen.get(&(client, order.id, value + order.quantity));
                 let mut written = read.unwrap_or(&stored).clone();
                 written.insert(order.id, client);
-                if let Some((_, victim)) = stored.iter().find(|(id, _)| !written.contains_key(id)) {
-                    let sentence = format!("{client} の {value} が、{victim} の引いた分を消した。");
+                stored.retain(|id, _| !written.contains_key(id));
+                if !stored.is_empty() {
+                    let victims = Vec::from_iter(stored.values().map(|it| it.label())).join(" と ");
+                    let sentence =
+                        format!("{client} の {value} が、{victims} の引いた分を消した。");
                     return Evidence { event: Some(index), sentence };
                 }
                 stored = written;
@@ -88,7 +91,7 @@ fn lost_update(trace: &Trace) -> Evidence {
     averted(
         trace,
         &[Verb::Read, Verb::Renew, Verb::Write],
-        "どの書き込みも、先に書かれた注文を引いたあとの在庫から計算している。",
+        "どの書き込みも、先に書かれた別の注文を読み落としていない。",
     )
 }
 

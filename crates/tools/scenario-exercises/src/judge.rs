@@ -72,42 +72,39 @@ impl Exercise {
     }
 
     /// 目標の害に印をつけた時系列と、ほかの害を別の事故として挙げる行。
+    /// 合否を決めた手が画面の上へ流れないように、そのあとは省く。
     fn report(&self, trace: &Trace, evidence: &Evidence, written: usize) -> String {
         let goal = &self.goal;
         let view = goal.view.showing_faults(trace);
         let mut timeline = draw(trace, view);
-        let effects = timeline.steps.iter().flat_map(|step| &step.effects);
-        let harms = effects.filter(|it| it.impact == Impact::Harm);
-        let mut others = BTreeSet::from_iter(harms.map(|it| it.label.clone()));
-        let is_marked = others.remove(goal.label);
-        if let Some(index) = evidence.event {
-            let books = audit(trace)
-                .map_or("在庫も出荷も注文と合った。".into(), |it| it.to_string());
-            timeline.outcome = format!("{}\n最後まで進めると、{books}", evidence.sentence);
-            if !is_marked {
-                let step = &mut timeline.steps[steps_of_first(index + 1, trace, view)];
-                step.effects.push(Effect::harm(goal.lane, goal.label));
+        let mut told = timeline.len();
+        let harmful_step = evidence.event.map(|index| steps_of_first(index + 1, trace, view));
+        if let Some(number) = harmful_step {
+            let effects = &mut timeline.steps[number].effects;
+            if effects.iter().all(|it| it.label != goal.label) {
+                effects.push(Effect::harm(goal.lane, goal.label));
             }
+            let harm = audit(trace);
+            // 省く手の害は、最後の数が合わないわけになるときだけ挙げる。
+            if harm.is_none() {
+                told = number;
+            }
+            let books =
+                harm.map_or("在庫も出荷も注文と合った。".into(), |it| it.to_string());
+            timeline.outcome = format!("{}\n最後まで進めると、{books}", evidence.sentence);
         }
 
-        let mut text = self.text(&timeline, steps_of_first(written, trace, view));
+        let effects = timeline.steps[..=told].iter().flat_map(|step| &step.effects);
+        let harms = effects.filter(|it| it.impact == Impact::Harm && it.label != goal.label);
+        let others = BTreeSet::from_iter(harms.map(|it| it.label.as_str()));
+        let last = harmful_step
+            .unwrap_or_else(|| last_of_interest(&timeline, steps_of_first(written, trace, view)));
+        let mut text = timeline.text_until(last);
         if !others.is_empty() {
             let others = Vec::from_iter(others).join("」と「");
             text += &format!("途中で起きる「{others}」は別の事故で、合否には数えない。\n");
         }
         text
-    }
-
-    /// 端末に出す時系列。合否を決めた手が画面の上へ流れないように、そのあとを省く。
-    /// 目標の害がなければ、最後の印と、読者の書いた `written` 手までを残す。印もなければ、省かない。
-    fn text(&self, timeline: &Timeline, written: usize) -> String {
-        let steps_with = |is_wanted: &dyn Fn(&Effect) -> bool| -> Vec<usize> {
-            let has = |number: &usize| timeline.steps[*number].effects.iter().any(is_wanted);
-            (0..=timeline.len()).filter(has).collect()
-        };
-        let goal = steps_with(&|it| it.label == self.goal.label).first().copied();
-        let last_mark = steps_with(&|_| true).pop().map(|last| last.max(written));
-        timeline.text_until(goal.or(last_mark).unwrap_or(timeline.len()))
     }
 
     /// エラーは、起こせない手までの時系列と、その行を指す文である。
@@ -186,4 +183,10 @@ impl Exercise {
 /// 最後の在庫と出荷の誤りか、終わらなかった注文。
 fn audit(trace: &Trace) -> Option<Harm> {
     trace.harm(Properties::of(&[Property::Books, Property::Progress])).map(|(_, harm)| harm)
+}
+
+/// 最後の印と、読者の書いた `written` 手のうち、あとのほう。印がなければ、最後の手である。
+fn last_of_interest(timeline: &Timeline, written: usize) -> usize {
+    let last_mark = timeline.steps.iter().rposition(|step| !step.effects.is_empty());
+    last_mark.map_or(timeline.len(), |last| last.max(written))
 }

@@ -97,6 +97,9 @@ fn the_verdict_tells_the_goals_harm_and_what_averted_it() {
     );
     let moves = "order A 3; hold A WRITE; order B 5; after B READ; land";
     assert_passes(named("register-late"), moves, "ただし別の事故で、在庫は 89 になった。");
+    let equal = moves.replace("B 5", "B 3").replace("; ", "\n");
+    assert!(!screen(named("register-late"), &equal).concat().contains("二重の反映"));
+    assert_passes(named("slow-job"), "order A 10; order B 1; order C 1", "B と C の引いた分");
     let renewing = named("renew-first");
     assert_fails(renewing, &starter(renewing), "A の RENEW は拒否された。");
     assert_fails(named("process-id"), "order A 3; hold A RELEASE; order A 2", "wait で");

@@ -318,7 +318,7 @@ impl<'a> Script<'a> {
             return format!("{client} は何も呼ばなかった。ワーカーのない章では、send で送る。");
         }
         format!(
-            "{client} は、ここから先で {call} を呼ばなかった。\n呼んだのは {} である。",
+            "{client} は、ここから先で {call} を呼ばなかった。\n筋書きの全体で呼んだのは {} である。",
             made.join("、")
         )
     }
