@@ -2,6 +2,7 @@
 
 use std::path::Path;
 use std::process::Command;
+use std::time::Instant;
 
 use track::process::Backend;
 use track::process::redis::Redis;
@@ -12,6 +13,8 @@ use crate::project::Project;
 
 /// 混んだマシンでも、確かめている間には切れないリース期間。時間の経過は、キーの TTL を縮めて作る。
 const TTL: Ms = 600_000;
+/// TTL を比べるときに見込む、時計の誤差。
+const MARGIN: Ms = 100;
 /// スクリプトが、いまのリースを置くキー。
 const LOCK_KEY: &str = "{stock}:lock";
 /// スクリプトが、トークンを数えるキー。
@@ -19,6 +22,24 @@ const COUNTER_KEY: &str = "{stock}:tokens";
 /// 不合格があったときの、`lockcheck` の終了コード。
 /// 実行できないときや判定できないときは、別の値になる。
 const FAILED: i32 = 1;
+
+const FALSE: &str = "\nないキーを読むと、nil でなく false が返る。";
+const STRINGS: &str = "\nARGV と GET の値は文字列である。数と比べるなら、tonumber でそろえる。";
+/// よくある書き損じへの Redis のメッセージの一部と、直し方。最初に合うものを使う。
+const REMEDIES: [(&str, &str); 9] = [
+    ("boolean", FALSE),
+    ("must be strings or integers", FALSE),
+    ("attempt to compare", STRINGS),
+    ("compiling", "\n条件は if … then … elseif … then … end、等しくないは ~= と書く。"),
+    ("global", "\n変数は、使うブロックかその外側で local をつけて宣言する。つづりも確かめる。"),
+    ("readonly table", "\n変数は、local をつけて宣言する。"),
+    (
+        "nil value",
+        "\nACQUIRE の token と、合わなかった match の結果は nil である。使う前に調べる。",
+    ),
+    ("arithmetic", "\n文字列は、+ でなく .. でつなぐ。"),
+    ("syntax error", "\n引数は redis.call('SET', lock, 値, 'PX', ttl) のように、1 語ずつ渡す。"),
+];
 
 /// エラーは、仕様とどう違うかを述べる文である。
 type Check<T = ()> = Result<T, String>;
@@ -63,7 +84,6 @@ pub(crate) fn check_replies(script: &Path) -> Check {
     // 持ち主は、延長も解放もできる。
     let granted = Reply::Granted { token: first, left: TTL };
     expect(redis, Request::Renew { name: a, token: first }, granted, "持ち主の延長である")?;
-    expect_full_lease(redis)?;
     expect(redis, Request::Release { name: a, token: first }, Reply::Ok, "持ち主の解放である")?;
 
     // 失効したリースは延長も解放もできず、次の取得のトークンは、もっと大きい。
@@ -77,9 +97,11 @@ pub(crate) fn check_replies(script: &Path) -> Check {
     redis.command("FLUSHALL");
     let again = acquire(redis, a, 0)?;
     if again != first {
-        let sentence = "空の Redis で渡すトークンが毎回違うが、\
-            時計は戻ることがあるので、カウンターだけから作る。";
-        return Err(sentence.into());
+        let sentence = format!(
+            "空の Redis への「ACQUIRE {a}」で、トークンが {first} のときと {again} のときがある。\
+            時計は戻ることがあるので、カウンターだけから作る。"
+        );
+        return Err(sentence);
     }
     Ok(())
 }
@@ -112,10 +134,7 @@ fn acquire(redis: &Redis, name: Name, before: Token) -> Check<Token> {
     let request = Request::Acquire { name };
     let reply = ask(redis, request)?;
     match reply.parse() {
-        Ok(Reply::Granted { token, left: TTL }) if token > before => {
-            expect_full_lease(redis)?;
-            Ok(token)
-        }
+        Ok(Reply::Granted { token, left: TTL }) if token > before => Ok(token),
         _ => Err(format!(
             "「{request}」に「{reply}」を返したが、ロックは空いているので、\
              {before} より大きいトークンで「GRANTED トークン {TTL}」を返すはずである。"
@@ -131,9 +150,6 @@ fn expect_busy(redis: &Redis, name: Name, holder: Name, token: Token) -> Check {
     // 応答のあとで測るので、応答の残りがこれより短いことはない。
     // キーか TTL がなければ、下限は設けない。
     let least = time_left(redis, LOCK_KEY).unwrap_or(0);
-    if least > TTL / 2 {
-        return Err("持ち主が延長していないのに、ロックのキーの TTL が延びた。".into());
-    }
 
     // 応答は、持ち主とトークンが合い、残りが実際の TTL と矛盾しなければ正しい。
     let busy = format!("BUSY {holder} {token} ");
@@ -159,41 +175,59 @@ fn expect(redis: &Redis, request: Request, right: Reply, reason: &str) -> Check 
     if reply.parse() == Ok(right) {
         return Ok(());
     }
+    let cause = if reply == "REFUSED" { STRINGS } else { "" };
     Err(format!(
-        "「{request}」に「{reply}」を返したが、{reason}から、「{right}」を返すはずである。"
+        "「{request}」に「{reply}」を返したが、{reason}から、「{right}」を返すはずである。{cause}"
     ))
 }
 
-/// 貸した直後なので、ロックのキーの TTL がリース期間に戻っていることを確かめる。
-fn expect_full_lease(redis: &Redis) -> Check {
-    // 測るまでに少し減るので、縮めておいた値(半分)より長ければよいとする。
-    if time_left(redis, LOCK_KEY).is_some_and(|left| TTL / 2 < left && left <= TTL) {
-        return Ok(());
-    }
-    Err(format!("GRANTED を返したのに、ロックのキーの TTL が {TTL} ミリ秒になっていない。"))
+/// ロックのキーの TTL が、`sent` よりあとのどこかで `right` だったことを確かめる。
+fn expect_ttl(redis: &Redis, right: Ms, sent: Instant) -> Check {
+    let is_close = |left: Ms| {
+        u128::from(left.abs_diff(right).saturating_sub(MARGIN)) <= sent.elapsed().as_millis()
+    };
+    let found = match time_left(redis, LOCK_KEY) {
+        Some(left) if is_close(left) => return Ok(()),
+        Some(left) if left > 100 * right => {
+            format!("TTL は {left} ミリ秒である。EX と EXPIRE は秒なので、PX と PEXPIRE を使う")
+        }
+        Some(left) => format!("TTL は {left} ミリ秒である"),
+        None if redis.command(&format!("EXISTS {LOCK_KEY}")) == ":0" => "キーがない".to_owned(),
+        None => "TTL がない。PX のない SET は、TTL を消す".to_owned(),
+    };
+    Err(format!("ロックのキーの TTL が {right} ミリ秒になっていない。\n実際には、{found}。"))
 }
 
-/// スクリプトの応答。どのリクエストのあとでも、カウンターに TTL があってはならない。
+/// スクリプトの応答。どのリクエストのあとでも、2 つのキーの TTL を確かめる。
 fn ask(redis: &Redis, request: Request) -> Check<String> {
+    let sent = Instant::now();
+    let before = time_left(redis, LOCK_KEY);
     let reply = redis.ask(request)?;
     // Redis のプロトコル(RESP)では、エラーは `-` で始まる。
     if let Some(message) = reply.strip_prefix('-') {
         return Err(format!("「{request}」で、{}", lua_error(message)));
     }
-    if time_left(redis, COUNTER_KEY).is_some() {
+    if let Some(left) = time_left(redis, COUNTER_KEY) {
         return Err(format!(
-            "「{request}」のあと、カウンターのキーに TTL があるので、\
+            "「{request}」のあと、カウンターのキーに TTL がある({left} ミリ秒)。\
              失効するとトークンが戻ってしまう。"
         ));
     }
+    // 貸したならリース期間に戻り、拒否したなら前のままである。
+    let right = match (reply.parse(), before) {
+        (Ok(Reply::Granted { .. }), _) => TTL,
+        (Ok(Reply::Busy { .. } | Reply::Refused), Some(before)) => before,
+        _ => return Ok(reply),
+    };
+    expect_ttl(redis, right, sent)
+        .map_err(|flaw| format!("「{request}」に「{reply}」を返したのに、{flaw}"))?;
     Ok(reply)
 }
 
 /// Redis の返したエラー `message` を、スクリプトの行と、よくある原因とともに述べる。
 fn lua_error(message: &str) -> String {
-    let is_false = message.contains("boolean") || message.contains("must be strings or integers");
-    let cause =
-        if is_false { "\nないキーを読むと、nil でなく false が返る。" } else { "" };
+    let remedy = REMEDIES.iter().find(|(symptom, _)| message.contains(symptom));
+    let cause = remedy.map_or("", |(_, remedy)| remedy);
     format!("Redis がエラーを返した: {}{cause}", message.replace("user_script", Backend::LUA))
 }
 

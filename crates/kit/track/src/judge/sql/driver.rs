@@ -22,7 +22,7 @@ const WAITS: &str = "(ロックを待つ)";
 const SQL_WIDTH: usize = 50;
 
 /// 途中で止める側のセッションの添字。
-pub(super) const STALLED: usize = 0;
+const STALLED: usize = 0;
 /// 割り込む側のセッションの添字。
 const RIVAL: usize = 1;
 
@@ -38,6 +38,8 @@ pub(super) struct Driver {
     sessions: [Session; 2],
     /// 判定が進めた時間
     now: Ms,
+    /// いまの実行を始めた、本当の時刻
+    started: Instant,
     /// いまの実行の記録。[`Driver::reset`] で空になる
     pub(super) history: History,
 }
@@ -48,12 +50,20 @@ impl Driver {
         let database = Database::launch(script, TTL)?;
         let admin = database.connect()?;
         let sessions = [database.connect()?, database.connect()?];
-        Ok(Driver { database, admin, sessions, now: 0, history: History::default() })
+        Ok(Driver {
+            database,
+            admin,
+            sessions,
+            now: 0,
+            started: Instant::now(),
+            history: History::default(),
+        })
     }
 
     /// 空のテーブルから、次の実行を始める。
     pub(super) fn reset(&mut self) -> Result {
         self.now = 0;
+        self.started = Instant::now();
         self.history = History::default();
         self.database.reset(&mut self.admin)
     }
@@ -81,11 +91,34 @@ impl Driver {
         let grants = self.history.entries.iter().filter(is_grant).count();
         let session = &mut self.sessions[grants % 2];
         self.database.begin(session, request)?;
-        let outcome = session.finish().map(round_up);
+        let mut lines = Vec::new();
+        while let Some(statement) = session.next_statement().cloned() {
+            let answer = session.step(PATIENCE).ok_or_else(|| format!("{request}: {STUCK}"))?;
+            if statement != Statement::AutoCommit {
+                lines.push(show(&statement, &describe(&answer)));
+            }
+        }
+        let outcome = session.finish().map(|reply| round_up(reply, self.started));
+        self.history.statements.insert(self.history.lines.len(), lines);
         self.note(format!("   {}", exchange(request, &outcome)));
         let reply = outcome.map_err(|sentence| self.blame(&sentence))?;
         self.record(request, Some(reply));
         Ok(reply)
+    }
+
+    /// [`Driver::ask`] と同じだが、この実行が不合格になれば、`request` の文を見せる。
+    pub(super) fn examine(&mut self, request: Request) -> Result<Reply> {
+        self.history.subject = Some(self.history.lines.len());
+        self.ask(request)
+    }
+
+    /// 止めてある `request` の続きを実行する。貸したなら、答えた残りを丸めずに返す。
+    pub(super) fn resume(&mut self, request: Request) -> Result<Option<Ms>> {
+        self.interleave(request, &[])?;
+        let Ok(Reply::Granted { left, .. }) = self.sessions[STALLED].finish() else {
+            return Ok(None);
+        };
+        Ok(Some(left))
     }
 
     /// `duration` がたったことにする。本当には待たず、期限のほうを早める。
@@ -161,11 +194,11 @@ impl Driver {
 
     /// `index` のセッションのリクエストを最後まで進める。
     /// 競合すればエラーで終わってもよいので、エラーは原因によらず、応答がないのと同じに扱う。
-    pub(super) fn conclude(&mut self, index: usize, request: Request) -> Result<Option<Reply>> {
+    fn conclude(&mut self, index: usize, request: Request) -> Result<Option<Reply>> {
         while self.sessions[index].next_statement().is_some() {
             self.advance(index)?;
         }
-        let outcome = self.sessions[index].finish().map(round_up);
+        let outcome = self.sessions[index].finish().map(|reply| round_up(reply, self.started));
         self.note(format!("{}  {}", index + 1, exchange(request, &outcome)));
         Ok(outcome.ok())
     }
@@ -203,21 +236,13 @@ impl Driver {
     /// `index` のセッションの `statement` と、その結果を、時系列に書く。
     fn narrate(&mut self, index: usize, statement: &Statement, result: &str) {
         let session = index + 1;
-        // 改行と字下げを除いて 1 行にし、長ければ切り詰める。
-        let mut sql = statement.sql().split_whitespace().collect::<Vec<_>>().join(" ");
-        if sql.chars().count() > SQL_WIDTH {
-            sql = format!("{sql:.kept$}…", kept = SQL_WIDTH - 1);
-        }
-
         // 直前の行が待たされている文なら、相手はこのセッションのロックを待っている。
         let is_awaited = self.history.lines.last().is_some_and(|line| line.ends_with(WAITS));
         let line = match statement {
             // 自動コミットは、相手がそれを待っていたときだけ見せる。
             Statement::AutoCommit if !is_awaited => return,
             Statement::AutoCommit => format!("{session}    (自動コミット)"),
-            // BEGIN や COMMIT のような 1 語の文には、見せる結果がない。
-            _ if !sql.contains(' ') => format!("{session}    {sql}"),
-            _ => format!("{session}    {sql:SQL_WIDTH$}  {result}"),
+            _ => format!("{session}    {}", show(statement, result)),
         };
         // 待たされている文は何度も様子を見るが、記録は 1 回にする。
         if result != WAITS || !self.history.lines.contains(&line) {
@@ -237,8 +262,15 @@ impl Driver {
 /// `now()` を使う SQL は、残りを少し長く答えることがある。
 /// それは別に調べるので、ここでは 1 秒を引いてから切り上げ、1 秒までの超過を許す。
 /// 正しい残りは [`TTL`] かその半分に近いので、4 分の 1 以下の残りは、丸めずにそのまま見せる。
-fn round_up(reply: Reply) -> Reply {
+///
+/// `GRANTED` の残りを期限から求める SQL のために、`started` から本当に過ぎた時間までの不足も戻す。
+fn round_up(reply: Reply, started: Instant) -> Reply {
     match reply {
+        Reply::Granted { token, left }
+            if left < TTL && Duration::from_millis(TTL - left) <= started.elapsed() =>
+        {
+            Reply::Granted { token, left: TTL }
+        }
         Reply::Busy { holder, token, left } if left > TTL / 4 => {
             Reply::Busy { holder, token, left: (left - 1_000).next_multiple_of(SLACK) }
         }
@@ -255,10 +287,39 @@ fn exchange(request: Request, outcome: &Result<Reply>) -> String {
     }
 }
 
+/// `statement` を 1 行に切り詰めて、`result` を添える。
+fn show(statement: &Statement, result: &str) -> String {
+    let mut sql = statement.sql().split_whitespace().collect::<Vec<_>>().join(" ");
+    if sql.chars().count() > SQL_WIDTH {
+        sql = format!("{sql:.kept$}…", kept = SQL_WIDTH - 1);
+    }
+    // BEGIN や COMMIT のような 1 語の文には、失敗しないかぎり、見せる結果がない。
+    if !sql.contains(' ') && result == "0 行" {
+        return sql;
+    }
+    format!("{sql:SQL_WIDTH$}  {result}")
+}
+
 /// 1 文の結果を、時系列に添える言葉にする。
 fn describe(answer: &Answer) -> String {
-    match &answer.error {
-        Some(error) => format!("エラー: {error}"),
-        None => format!("{} 行", answer.count),
+    if let Some(error) = &answer.error {
+        return format!("エラー: {error}");
     }
+    let count = format!("{} 行", answer.count);
+    if !answer.skipped.is_empty() {
+        let skipped = answer.skipped.join("、");
+        return format!("{count}\n     (ここで応答したので、残りの {skipped} は実行しない)");
+    }
+    match answer.rows.iter().find(|row| is_malformed_reply(row)) {
+        Some(row) => {
+            format!("{count}\n     (「{row}」は応答の形でない。値の個数と、整数かを確かめる)")
+        }
+        None => count,
+    }
+}
+
+/// `row` が、応答の言葉で始まるのに、応答として読めないか。
+fn is_malformed_reply(row: &str) -> bool {
+    let words = ["GRANTED", "BUSY", "REFUSED", "OK", "VALUE", "STALE"];
+    words.iter().any(|word| row.starts_with(word)) && row.parse::<Reply>().is_err()
 }

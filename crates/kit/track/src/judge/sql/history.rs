@@ -27,6 +27,10 @@ pub struct Entry {
 pub struct History {
     /// 読者に見せる時系列
     pub lines: Vec<String>,
+    /// 何とも重ねなかったリクエストの行の位置と、そこで実行した文の行
+    pub statements: BTreeMap<usize, Vec<String>>,
+    /// 何とも重ねずに試しているリクエストの、行の位置。その前は準備で、あとは結果の確認である
+    pub subject: Option<usize>,
     /// 応答の順に並ぶ。ただし、割り込まれたリクエストは除く
     pub entries: Vec<Entry>,
     /// 割り込まれたリクエストと、それを `entries` に差し込める位置
@@ -85,6 +89,13 @@ impl History {
             if let Some(sentence) = notes.get(&index) {
                 text += &format!("   ↑ {sentence}\n");
             }
+            // 1 画面に収めるため、文を見せるのは、原因でありそうなリクエストだけにする。
+            let is_suspect_setup = index == 0 && self.subject >= Some(*last_line);
+            if is_suspect_setup || self.subject == Some(index) || notes.contains_key(&index) {
+                for statement in self.statements.get(&index).into_iter().flatten() {
+                    text += &format!("     {statement}\n");
+                }
+            }
         }
         text
     }
@@ -123,10 +134,28 @@ fn first_flaw(entries: &[Entry], ttl: Ms) -> Option<Flaw> {
             Role::Store => store.observe(request, reply),
         };
         if let Err(sentence) = check {
+            let sentence = sentence + &order_remark(&entries[..=matched], &store);
             return Some(Flaw { matched, line, sentence });
         }
     }
     None
+}
+
+/// `entries` の最後で読んだ在庫の誤りが、直前の `APPLY` のせいなら、それを述べる文。
+fn order_remark(entries: &[Entry], store: &StoreSpec) -> String {
+    let [.., write, read] = entries else { return String::new() };
+    let (Request::Apply { value, order, .. }, Some(Reply::Ok), Some(Reply::Value(found))) =
+        (write.request, write.reply, read.reply)
+    else {
+        return String::new();
+    };
+    match (found == value, store.may_hold(value)) {
+        (true, false) => format!("\n     OK と答えてあった注文 {order} を、もう一度反映している。"),
+        (false, true) => {
+            format!("\n     未反映の注文 {order} に OK と答えたが、読んだ在庫に入っていない。")
+        }
+        _ => String::new(),
+    }
 }
 
 /// `race` と重なった `request` への `reply` のうち、正しさを問うもの。

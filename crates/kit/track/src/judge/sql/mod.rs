@@ -4,16 +4,15 @@
 //! いくつかの初めの状態(`Start`)のそれぞれで、リクエストを 1 つずつ処理させる。
 //! 次に、`Released` 以外の状態で、すべての文の切れ目にほかのリクエストを割り込ませる。
 //! ストアへのリクエストでは、同じ切れ目で接続も切る。
-//! 最後に、行ロックを待たせ、サーバーをクラッシュさせる。
+//! 最後に、取得と延長の途中で本当に時間を過ぎさせ(`clock`)、サーバーをクラッシュさせる。
 
+mod clock;
 mod driver;
 pub mod history;
 
 use std::path::Path;
-use std::thread;
-use std::time::Duration;
 
-use self::driver::{Driver, Result, STALLED, TTL};
+use self::driver::{Driver, Result, TTL};
 use crate::api::protocol::{Name, Reply, Request, Role, Token};
 
 /// 実行の初めの状態。
@@ -47,14 +46,11 @@ pub fn check(script: &Path) -> Result<String, String> {
     for start in [Unused, Held, Expired, Registered] {
         overlapping += interrupt(driver, start)?;
     }
-    // 待たせるのは、失効したあとの取得と、延長と、待つ間に A のリースが切れる延長である。
-    for (start, expires_meanwhile) in [(Expired, false), (Held, false), (Held, true)] {
-        keep_waiting(driver, start, expires_meanwhile)?;
-    }
+    clock::check(driver)?;
     crash(driver)?;
     Ok(format!(
         "1 つずつの {alone} 通り、文の切れ目での割り込みと切断の {overlapping} 通り、\
-         行ロックの待ち、クラッシュを試した。"
+         途中の停止、行ロックの待ち、クラッシュを試した。"
     ))
 }
 
@@ -159,7 +155,7 @@ fn one_at_a_time(driver: &mut Driver, start: Start) -> Result<usize> {
     let requests = start.requests(token);
     for &request in &requests {
         start.reach(driver)?;
-        driver.ask(request)?;
+        driver.examine(request)?;
         probe(driver, request.role())?;
     }
     Ok(requests.len())
@@ -206,46 +202,6 @@ fn at_every_gap(
     }
 }
 
-/// ほかのセッションの更新を待たされた取得と延長が、待ち終えた時刻を使うかを確かめる。
-///
-/// `start` が `Held` なら A の延長を、`Expired` なら B の取得を待たせる。
-/// `expires_meanwhile` なら、待たせている間に A のリースを失効させる。
-fn keep_waiting(driver: &mut Driver, start: Start, expires_meanwhile: bool) -> Result {
-    const EARLY: &str =
-        "待たされる前の時刻を使っている。now() や、待つ前に求めた値は、待つ間に進まない。";
-    let token = start.reach(driver)?;
-    let request = if start == Start::Held { renew("A", token) } else { acquire("B") };
-
-    // 値を変えない UPDATE で行ロックを取り、リクエストを、待たされる文まで進める。
-    driver.admin.run("BEGIN; UPDATE leases SET expires_at = expires_at")?;
-    driver.note("2  (leases の行を更新し、まだコミットしない)".to_owned());
-    driver.stall_after(request, usize::MAX)?;
-    // 待つ前の時刻と待ち終えた時刻の差を、下で見込む 10 ミリ秒の余裕より大きくする。
-    thread::sleep(Duration::from_millis(50));
-    if expires_meanwhile {
-        let expire = "UPDATE leases SET expires_at = clock_timestamp() - INTERVAL '10 ms'";
-        driver.admin.run(expire)?;
-        driver.note("   (A のリースが切れる)".to_owned());
-    }
-
-    // 待ち終えてから数えたリースは、この時刻より前には切れない。
-    let commit = format!("SELECT clock_timestamp() + INTERVAL '{} ms'; COMMIT", TTL - 10);
-    let earliest_expiry = driver.admin.run(&commit)?;
-    driver.note("2  (しばらくして、コミットする)".to_owned());
-
-    // 貸さなかったのなら、古い時刻を使っていても害はない。
-    let Some(Reply::Granted { .. }) = driver.conclude(STALLED, request)? else { return Ok(()) };
-    if expires_meanwhile {
-        return Err(driver.blame(&format!("失効したリースを延長した。{EARLY}")));
-    }
-    let too_short_query = format!("SELECT max(expires_at) < '{earliest_expiry}' FROM leases");
-    // PostgreSQL は、真を t と返す。
-    if driver.admin.run(&too_short_query)? == "t" {
-        return Err(driver.blame(&format!("expires_at までは、答えた残りより短い。{EARLY}")));
-    }
-    Ok(())
-}
-
 /// 応答の直後にクラッシュさせる。
 /// あとのコミットは前のものも書き出すので、リクエストの種類ごとに試す。
 fn crash(driver: &mut Driver) -> Result {
@@ -258,7 +214,7 @@ fn crash(driver: &mut Driver) -> Result {
         (Start::Registered, apply(3, 96, 41)),
     ] {
         start.reach(driver)?;
-        driver.ask(request)?;
+        driver.examine(request)?;
         driver.restart()?;
         probe(driver, request.role())?;
     }

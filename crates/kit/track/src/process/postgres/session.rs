@@ -7,7 +7,7 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::time::Duration;
 use std::{fmt, mem, thread};
 
-use super::sql_file::{Statement, at_line};
+use super::sql_file::{Statement, at_line, begins_with, first_word};
 use crate::api::protocol::{Ms, Reply, Request};
 use crate::process::lines_of;
 
@@ -19,6 +19,36 @@ pub(crate) const PATIENCE: Duration = Duration::from_secs(10);
 pub(crate) const STUCK: &str =
     "SQL の文が終わらない。閉じていない引用符や、終わらないループがないかを確かめる。";
 
+/// よくある書き損じへの PostgreSQL のメッセージの一部と、直し方。最初に合うものを使う。
+const REMEDIES: [(&str, &str); 9] = [
+    (
+        "near \":\"",
+        ":token などは、その値を持つリクエストの見出しの下でだけ使える。つづりも確かめる。",
+    ),
+    ("near \"IF\"", "IF は関数の中でしか使えない。条件は WHERE に書く。"),
+    (
+        "syntax error",
+        "前の文の終わりの ; と、かっこやカンマを確かめる。期間は :ms * INTERVAL '1 ms' と書く。",
+    ),
+    ("type interval", "期間は :ms * INTERVAL '1 ms' と書く。"),
+    ("time zone + integer", "期間は :ms * INTERVAL '1 ms' と書く。"),
+    ("is ambiguous", "leases.token のように、テーブルの名前をつける。"),
+    ("does not exist", "名前と型を確かめる。文字列は 'OK'、リクエストの値は :token のように書く。"),
+    ("duplicate key", "その行がもうあるときは、INSERT の前に応答を返す。"),
+    (
+        "transaction termination",
+        "判定では、プロシージャの中の COMMIT と ROLLBACK は使えない。見出しの下に書く。",
+    ),
+];
+
+/// PostgreSQL のメッセージ `error` に、直し方が分かれば添える。
+fn with_remedy(error: &str) -> String {
+    match REMEDIES.iter().find(|(symptom, _)| error.contains(symptom)) {
+        Some((_, remedy)) => format!("{error}\n     {remedy}"),
+        None => error.to_owned(),
+    }
+}
+
 /// 1 文の結果。
 #[derive(Debug, Default)]
 pub(crate) struct Answer {
@@ -28,6 +58,8 @@ pub(crate) struct Answer {
     pub count: String,
     /// 失敗したなら、PostgreSQL のメッセージ
     pub error: Option<String>,
+    /// この文が応答を返したので実行しない、残りの文の最初の語
+    pub skipped: Vec<String>,
     /// 失敗した文が、`psql` への入力の何行目で終わったか
     input_line: usize,
 }
@@ -112,7 +144,7 @@ impl Session {
         let excerpt = answer.position().map_or("", |(_, excerpt)| excerpt);
         let number =
             lines.iter().rposition(|it| it.contains(excerpt)).map_or(lines.len(), |it| it + 1);
-        Err(at_line(number, &format!("テーブルを作る文が失敗した: {error}")))
+        Err(at_line(number, &format!("テーブルを作る文が失敗した: {}", with_remedy(error))))
     }
 
     /// `request` の値を `psql` の変数に入れ、`statements` を実行する文として控える。
@@ -149,7 +181,8 @@ impl Session {
 
         self.statements = statements;
         // 応答の行が返れば、`update_outcome` がこのエラーを置き換える。
-        self.outcome = Err("どの文も、応答の行を返さなかった。".to_owned());
+        self.outcome =
+            Err("どの文も、応答の行を返さなかった。残りの場合に答える SELECT を足す。".to_owned());
     }
 
     /// 次に終わる文。リクエストを終えていれば `None`。
@@ -168,10 +201,10 @@ impl Session {
             self.send(&format!("{begin}{}", statement.sql()));
             self.is_sent = true;
         }
-        let answer = self.receive(patience)?;
+        let mut answer = self.receive(patience)?;
         self.is_sent = false;
         let (first_line, _) = self.statements.pop_front()?;
-        self.update_outcome(&answer, first_line);
+        self.update_outcome(&mut answer, first_line);
 
         // コネクションプールと同じく、セッションの状態を次のリクエストに持ち越さない。
         if self.statements.is_empty() {
@@ -181,19 +214,31 @@ impl Session {
     }
 
     /// `answer` がエラーか応答なら、それをリクエストの結果にして、要らなくなった文を捨てる。
-    fn update_outcome(&mut self, answer: &Answer, first_line: usize) {
+    fn update_outcome(&mut self, answer: &mut Answer, first_line: usize) {
         if let Some(error) = &answer.error {
             let number = first_line + answer.position().map_or(0, |(offset, _)| offset);
+            let error = with_remedy(error);
             self.outcome = Err(at_line(number, &format!("PostgreSQL がエラーを返した: {error}")));
             self.statements.clear();
         } else if let Some(reply) = answer.rows.iter().find_map(|row| row.parse().ok()) {
             // 応答として読める最初の行で、リクエストの結果が決まる。
             self.outcome = Ok(reply);
-            // 残りは飛ばすが、開いているトランザクションを閉じる 1 文だけは残す。
-            self.statements
-                .retain(|(_, rest)| matches!(rest, Statement::End(_) | Statement::AutoCommit));
-            self.statements.truncate(1);
+            answer.skipped = self.skip_to_commit(first_line);
         }
+    }
+
+    /// `line` 行目の文のあとを、コミットだけにする。飛ばした文の最初の語を返す。
+    fn skip_to_commit(&mut self, line: usize) -> Vec<String> {
+        // あとにある `ROLLBACK` は、応答しなかった場合のための文なので、これも飛ばす。
+        let commit = match self.next_statement() {
+            Some(Statement::AutoCommit) => Statement::AutoCommit,
+            _ => Statement::Inside("COMMIT".to_owned()),
+        };
+        let rest = mem::replace(&mut self.statements, [(line, commit)].into());
+        rest.iter()
+            .map(|(_, statement)| first_word(statement.sql()).to_owned())
+            .filter(|word| !begins_with(word, &["COMMIT", "END"]))
+            .collect()
     }
 
     /// 残りの文をすべて実行して、応答を返す。

@@ -21,12 +21,10 @@ pub(super) struct Script {
 /// 判定が一度に実行する単位。どの 2 つの間にも、ほかのセッションが割り込める。
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Statement {
-    /// トランザクションの中の文
+    /// `BEGIN` から、`COMMIT` か `ROLLBACK` までの文
     Inside(String),
     /// トランザクションの外の文。直後の [`Statement::AutoCommit`] までは、コミットしない
     Alone(String),
-    /// 読者の書いた `COMMIT` か `ROLLBACK`
-    End(String),
     /// 自動コミット。文の実行からコミットまでの、本番では一瞬の隙間を、判定が広げられるようにする
     AutoCommit,
 }
@@ -43,22 +41,30 @@ impl Statement {
     /// 読者の書いた SQL。
     pub(crate) fn sql(&self) -> &str {
         match self {
-            Statement::Inside(sql) | Statement::Alone(sql) | Statement::End(sql) => sql,
+            Statement::Inside(sql) | Statement::Alone(sql) => sql,
             Statement::AutoCommit => "COMMIT",
         }
     }
 }
 
-/// `sql` が、`keywords` のどれかで始まるか。
-pub(super) fn begins_with(sql: &str, keywords: &[&str]) -> bool {
-    let first = sql.split_whitespace().next().unwrap_or_default();
-    keywords.iter().any(|keyword| first.eq_ignore_ascii_case(keyword))
+/// `sql` の、コメントでない最初の語。
+pub(super) fn first_word(sql: &str) -> &str {
+    match sql.trim_start().strip_prefix("/*").and_then(|it| it.split_once("*/")) {
+        Some((_, rest)) => first_word(rest),
+        None => sql.split_whitespace().next().unwrap_or_default(),
+    }
 }
 
-/// `sql` が、トランザクションを終える文か。セーブポイントへ戻る `ROLLBACK TO` は、終えない。
+/// `sql` が、`keywords` のどれかで始まるか。
+pub(super) fn begins_with(sql: &str, keywords: &[&str]) -> bool {
+    keywords.iter().any(|keyword| first_word(sql).eq_ignore_ascii_case(keyword))
+}
+
+/// `sql` のあとが、トランザクションの外になるか。`ROLLBACK TO` と `AND CHAIN` では、ならない。
 fn ends_transaction(sql: &str) -> bool {
-    let has_savepoint = sql.split_whitespace().any(|word| word.eq_ignore_ascii_case("TO"));
-    begins_with(sql, &["COMMIT", "END", "ROLLBACK"]) && !has_savepoint
+    let has = |keyword| sql.split_whitespace().any(|word| word.eq_ignore_ascii_case(keyword));
+    let continues = has("TO") || (has("CHAIN") && !has("NO"));
+    begins_with(sql, &["COMMIT", "END", "ROLLBACK", "ABORT"]) && !continues
 }
 
 /// `sql` に、閉じていない `'` か `$$` があるか。
@@ -131,14 +137,13 @@ impl Script {
             if has_open_quote(sql) {
                 return Err(at_line(
                     number,
-                    "この文の引用符が閉じていない。文字列に ; と -- は書けない。",
+                    "この文の引用符が閉じていない。文字列に ; と -- は書けない。\
+                     DO ブロックは関数にして、最初の見出しより前で定義する。",
                 ));
             }
             is_in_transaction |= begins_with(sql, &["BEGIN", "START"]);
-            if ends_transaction(sql) {
-                is_in_transaction = false;
-                statements.push_back((number, Statement::End(sql.to_owned())));
-            } else if is_in_transaction {
+            if is_in_transaction {
+                is_in_transaction = !ends_transaction(sql);
                 statements.push_back((number, Statement::Inside(sql.to_owned())));
             } else {
                 statements.extend([

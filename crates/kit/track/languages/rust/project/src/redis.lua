@@ -1,4 +1,4 @@
--- Redis で動かすロックサーバー。ステップ 10 で直す。それまでは使わない。
+-- Redis で動かすロックサーバー。ステップ 10 で直す。ARGV の値は、どれも文字列である。
 -- ANCHOR: script
 local lock, counter = KEYS[1], KEYS[2]
 local ttl, verb, name, token = ARGV[1], ARGV[2], ARGV[3], ARGV[4]
