@@ -64,7 +64,7 @@ impl Project {
         let directory = TempDir::new()?;
         let output = in_the_book(&["new", "--lang", language], directory.path())?;
         ensure!(output.status.success(), "プロジェクトを作れない");
-        let source = if language == "go" { "." } else { "src" };
+        let source = if language.eq_ignore_ascii_case("go") { "." } else { "src" };
         Ok(Project { directory, source })
     }
 
@@ -356,13 +356,25 @@ fn the_same_worker_runs_on_postgres_and_the_sql_is_judged() -> Result<()> {
     fs::write(project.path(".cargo/passed-10"), "")?;
     project.pin("accident_11", "accident 11", FAILS)?;
     project.pin("judge_11", "judge 11", FAILS)?;
+    let starter = project.read("src/postgres.sql")?;
     project.solve(11)?;
     let printed = project.cargo("accident 11", SUCCEEDS)?;
     assert!(printed.contains("STALE"));
-    assert!(project.cargo("finish --postgres", FAILS)?.contains("cargo judge 11"));
     // 番号を省いても、ステップ 10 の次を判定する。
     assert!(project.cargo("judge", SUCCEEDS)?.contains("✓ ステップ 11"));
     project.pin("finish_11", "finish --postgres", SUCCEEDS)?;
+    // ステップ 10 を飛ばした読者には、終わったとは言わない。
+    fs::remove_file(project.path(".cargo/passed-10"))?;
+    assert!(project.cargo("judge 11", SUCCEEDS)?.contains("残るは、第 11 章のステップ 10"));
+
+    // 一度通っていても、ひな型に戻した SQL は落ちる。replay は、その前の不合格を見せない。
+    project.solve(3)?;
+    project.cargo("judge 4", FAILS)?;
+    assert!(project.cargo("replay", SUCCEEDS)?.contains("cargo judge 4 で不合格になった"));
+    fs::write(project.path("src/postgres.sql"), starter)?;
+    let printed = project.cargo("finish --postgres", FAILS)?;
+    assert!(printed.contains("✗ ステップ 11") && !printed.contains('✓'), "{printed}");
+    assert!(project.cargo("replay", FAILS)?.contains("繰り返す実行がない"));
     Ok(pinning::renew_sources("crates/chapters/12-postgres-lease/recorded/transcripts.sources")?)
 }
 

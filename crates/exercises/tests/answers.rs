@@ -107,7 +107,11 @@ fn verdicts(samples: &[Sample]) -> Result<Vec<String>> {
     let program = folder.path().join("all.exe");
     std::fs::write(&file, judging_program(samples))?;
     let mut rustc = Command::new("rustc");
-    rustc.args(["--edition=2024", "--deny=warnings", "-o"]).args([&program, &file]);
+    rustc.args(["--edition=2024", "-o"]).args([&program, &file]);
+    // 新しいコンパイラの警告で読者のテストが落ちないよう、警告は `.ci/run` でだけエラーにする。
+    if std::env::var_os("DENY_WARNINGS").is_some() {
+        rustc.arg("--deny=warnings");
+    }
     output(&mut rustc)?;
 
     let printed = output(&mut Command::new(program))?;

@@ -1,6 +1,7 @@
-//! 第 1〜4 章のコードを、ビルドしたページから新しいプロジェクトへ、載っている順に貼る。
+//! 第 1〜4 章のコードと第 11 章のコマンドを、ビルドしたページから新しいプロジェクトへ、載っている順に貼る。
 
 use std::fs;
+use std::process::Command;
 
 use anyhow::{Context as _, Result, anyhow};
 use regex::Regex;
@@ -66,4 +67,28 @@ fn the_listings_pass_as_pasted_in_rust_and_python() -> Result<()> {
 #[ignore = "読者のプロジェクトをビルドする"]
 fn weekly_the_listings_pass_as_pasted_in_go_and_typescript() -> Result<()> {
     pasted_listings_pass(["Go", "TypeScript"])
+}
+
+#[test]
+#[ignore = "4 つの言語のプロジェクトをビルドし、Redis を使う"]
+fn the_pasted_failover_leaves_both_tokens_on_the_screen() -> Result<()> {
+    let page = fs::read_to_string(build::build(&root())?.join("redis-lock.html"))?;
+    for language in ["Rust", "Go", "Python", "TypeScript"] {
+        let project =
+            if language == "Rust" { Project::new()? } else { Project::in_language(language)? };
+        project.solve(10)?;
+        let mut commands = listings(&page, language)?.into_iter().map(|(_, code)| code);
+        let command = commands.find(|it| it.contains("failover")).context(language)?;
+        let mut shell = Command::new("sh");
+        shell.arg("-c").arg(format!("exec 2>&1; PATH=\"$0:$PATH\"; {command}"));
+        shell.arg(root().join("target/debug")).current_dir(&project.directory);
+        let printed = String::from_utf8(shell.output()?.stdout)?;
+
+        let screen = &printed[printed.rfind("A の取得が成功した").context(printed.clone())?..];
+        assert_eq!(screen.matches("トークンは 1。").count(), 2, "{printed}");
+        // 80 桁で折り返す。バイト数は表示の幅より大きいので、行数は多めに出る。
+        let rows: usize = screen.lines().map(|line| line.len() / 80 + 1).sum();
+        assert!(rows < 24, "{printed}");
+    }
+    Ok(())
 }

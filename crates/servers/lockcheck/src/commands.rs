@@ -166,7 +166,13 @@ fn raise_file_limit() {
 /// 成績表を表示して保存し、終了コードを返す。
 fn conclude(card: &Card, check: &Check, expected: Option<&Card>) -> Result<u8> {
     let checks = card.checks(expected);
-    let mut text = format!("\n{}", card.summary());
+    // 1 つの場合を再現したときは、未実施ばかりの表で、違反の履歴を画面から押し出さない。
+    let is_one_case = matches!(&check.scenario[..], [name] if name.contains('/'));
+    let mut text = if is_one_case && !card.causes().is_empty() {
+        format!("\n{}", card.failures())
+    } else {
+        format!("\n{}", card.summary())
+    };
     if expected.is_some() {
         text += "\n--expect の成績表と比べた。\n";
         // 不合格か判定できずで、説明のあるものだけを挙げる。

@@ -68,15 +68,24 @@ impl Card {
     #[must_use]
     pub fn summary(&self) -> String {
         let mut text = self.heading();
-        for guarantee in Guarantee::ALL {
-            let title = padded(guarantee.title(), TITLE_WIDTH);
-            let mark = label(self.mark(guarantee));
-            text += &format!("{title}  {mark}  {}\n", self.remark(guarantee));
-        }
+        text.extend(Guarantee::ALL.map(|it| self.row(it)));
         if self.total(|it| it.passed) > 0 && !self.subject.settings.is_empty() {
             text += &format!("合格の前提: {}\n", self.subject.settings);
         }
         format!("{text}\n{}\n\n{}\n", self.scenario_list(), self.conclusion())
+    }
+
+    /// 破れた保証と、結論だけ。
+    #[must_use]
+    pub fn failures(&self) -> String {
+        let failed = Guarantee::ALL.into_iter().filter(|it| self.mark(*it) == Failed);
+        let rows: String = failed.map(|it| self.row(it)).collect();
+        format!("{rows}{}\n", self.conclusion())
+    }
+
+    fn row(&self, guarantee: Guarantee) -> String {
+        let title = padded(guarantee.title(), TITLE_WIDTH);
+        format!("{title}  {}  {}\n", label(self.mark(guarantee)), self.remark(guarantee))
     }
 
     /// 筋書きの名前を、判定ごとに並べた一覧。

@@ -19,6 +19,7 @@ use crate::judge::explore::random::Random;
 use crate::judge::step::Pace;
 use crate::judge::step_table::{LAST_PROGRAM_STEP, STEPS};
 use crate::judge::verdict::Verdict;
+use crate::process::Backend;
 
 /// 2 人のワーカーに起こす故障。
 #[derive(Clone, Copy)]
@@ -154,9 +155,19 @@ fn inject_fault(run: &mut Run, client: Client, verb: Verb, fault: Fault) {
 }
 
 /// [`finish`] の結果の要約。入れた故障の数と、対策が働いた回数と、試していないことと、結末を述べる。
-pub fn summary(verdict: &Verdict) -> String {
+pub fn summary(verdict: &Verdict, backend: Backend) -> String {
     let trace = &verdict.trace;
-    let mut text = describe_faults(trace);
+    let (restart, untried) = match backend {
+        Backend::Postgres => (
+            "PostgreSQL のクラッシュ",
+            "SQL の文と文の間への割り込みは、ステップ 11 の判定で試した。",
+        ),
+        _ => (
+            "サーバーの再起動",
+            "ステップ 6 と 8 と、ステップ 7 の再起動後の待ちは、cargo judge が試す。",
+        ),
+    };
+    let mut text = describe_faults(trace, restart);
     for (defence, sentence) in [
         (Defence::Fenced, "ストアが、新しい書き込みのあとの古い書き込みを拒否した"),
         (Defence::Registered, "ストアが、登録のあとの古い書き込みを拒否した"),
@@ -164,16 +175,19 @@ pub fn summary(verdict: &Verdict) -> String {
         (Defence::AppliedOnce, "ストアが、反映済みの注文を見分けた"),
         (Defence::ShippedOnce, "倉庫が、出荷済みの注文を見分けた"),
     ] {
+        // PostgreSQL はリースを忘れないので、再起動のあとの拒否は、ふつうの順番待ちである。
+        if backend == Backend::Postgres && defence == Defence::Recovering {
+            continue;
+        }
         text += &format!("{:>3} 回  {sentence}\n", count_defences(trace, defence));
     }
-    text += "\n見るのは帳簿だけで、検品の重なりは見ない。\n\
-             ステップ 6 と 8 と、ステップ 7 の再起動後の待ちは、cargo judge が試す。\n";
+    text += &format!("\n見るのは帳簿だけで、検品の重なりは見ない。\n{untried}\n");
     // `finish` は害だけを問うので、結末の行は必ずある。
     text + &format!("\n{}\n", verdict.ending().unwrap_or_default())
 }
 
-/// 実行の題と、入れた故障の数を述べる段落。
-fn describe_faults(trace: &Trace) -> String {
+/// 実行の題と、入れた故障の数を述べる段落。`restart` は、サーバーを落とす故障の呼び名である。
+fn describe_faults(trace: &Trace, restart: &str) -> String {
     let mut stops = 0;
     let mut kills = 0;
     let mut restarts = 0;
@@ -195,7 +209,7 @@ fn describe_faults(trace: &Trace) -> String {
 
     format!(
         "{}\nワーカーの SIGSTOP が {stops} 回、kill -9 が {kills} 回あった。\n\
-         サーバーの再起動は {restarts} 回、通信の消失と遅れは {network_faults} 回だった。\n\n",
+         {restart}は {restarts} 回、通信の消失と遅れは {network_faults} 回だった。\n\n",
         trace.title
     )
 }

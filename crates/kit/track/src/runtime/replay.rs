@@ -154,7 +154,8 @@ pub(crate) fn play(subject: &dyn Subject) {
 
 /// エラーは、繰り返せないわけを述べる文である。
 fn repeat(subject: &dyn Subject) -> Result<(), String> {
-    let missing = "繰り返す実行がない。cargo judge で不合格になると、その実行が残る。";
+    let missing = "繰り返す実行がない。ステップ 9 までは、不合格になると実行が残る。\
+        ステップ 10、11 と修了課題 1 は、もう一度判定して確かめる。";
     let text = fs::read_to_string(FAILED_RUN).map_err(|_| missing)?;
     let mut running = HashMap::new();
     for line in text.lines() {

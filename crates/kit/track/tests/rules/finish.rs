@@ -2,6 +2,7 @@
 
 use track::engine::{Input, Operation, Subject};
 use track::judge::{Pace, finish, summary};
+use track::process::Backend;
 use track::{Request, Role};
 
 use crate::programs::{RIGHT, Wrong};
@@ -17,7 +18,8 @@ fn unsynced(_: u64, operations: &mut Vec<Operation>) {
 
 #[test]
 fn the_solution_is_told_what_was_not_tried() {
-    assert!(summary(&finish(&RIGHT, 1, Pace::Virtual)).contains("ステップ 6 と 8"));
+    let verdict = finish(&RIGHT, 1, Pace::Virtual);
+    assert!(summary(&verdict, Backend::Own).contains("ステップ 6 と 8"));
 }
 
 #[test]

@@ -23,6 +23,7 @@ impl Trial<'_> {
         let setup = self.setup;
         let admit = |count: usize| (count < setup.cores || absent == 1).then_some(count + 1);
         // 空きの確認と確保を、1 回の不可分な更新で行う。空きがなければ、待ってやり直す。
+        #[allow(deprecated, reason = "後継の try_update は、rust-version より新しい")]
         while setup.starting.fetch_update(SeqCst, SeqCst, admit).is_err() {
             self.sleep(TICK)?;
         }

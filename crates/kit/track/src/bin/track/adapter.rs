@@ -6,7 +6,7 @@ use std::{env, io, process};
 use track::process::{ask, redis};
 use track::{Name, Reply, Request, Token};
 
-use crate::project::Result;
+use crate::project::{Result, read_text};
 
 /// 標準入力が閉じるまで、操作に答える。`script` があれば Redis に、なければロックサーバーに送る。
 /// 合否は `lockcheck` が決めるので、最後まで答えたら、つねに `true` を返す。
@@ -15,6 +15,8 @@ pub(crate) fn run(script: Option<&Path>) -> Result<bool> {
     let address = setting("LOCK_ADDRS")?;
     let key = setting("LOCK_NAME")?;
     let ttl = setting("LOCK_TTL_MS")?.parse()?;
+    // 読めないファイルを、Redis につながらないことと取り違えさせない。
+    script.map(read_text).transpose()?;
     let send = |request: Request| match script {
         Some(script) => redis::eval(&address, script, &key, ttl, request),
         None => ask(&address, request),

@@ -8,6 +8,7 @@ use std::io::{self, Write as _};
 use std::path::PathBuf;
 
 use track::judge::LAST_PROGRAM_STEP;
+use track::runtime::replay::FAILED_RUN;
 
 use crate::digest;
 
@@ -19,6 +20,8 @@ const FAILING: &str = ".judge/failing";
 const TASK: &str = ".judge/task";
 /// 最後に不合格になったプログラムの、実行ファイルの名前。
 const FAILED_PROGRAM: &str = ".judge/failed-program";
+/// 最後に不合格になった実行を見つけたコマンド。
+const FAILED_COMMAND: &str = ".judge/failed-command";
 /// 通ったステップと、そのときの [`CacheKey`]。1 行に 1 組を書く。
 const VERIFIED: &str = ".judge/verified";
 
@@ -99,9 +102,21 @@ pub(crate) fn failed_program() -> String {
     fs::read_to_string(FAILED_PROGRAM).unwrap_or_default()
 }
 
-/// [`failed_program`] の返す値を替える。
-pub(crate) fn set_failed_program(binary: &str) -> io::Result<()> {
-    fs::write(FAILED_PROGRAM, binary)
+/// `cargo replay` の繰り返す実行があれば、それを見つけた `judge 4` のようなコマンド。
+pub(crate) fn failed_command() -> Option<String> {
+    fs::metadata(FAILED_RUN).and_then(|_| fs::read_to_string(FAILED_COMMAND)).ok()
+}
+
+/// [`failed_program`] と [`failed_command`] の返す値を替える。
+pub(crate) fn set_failure(binary: &str, command: &str) -> io::Result<()> {
+    fs::write(FAILED_PROGRAM, binary)?;
+    fs::write(FAILED_COMMAND, command)
+}
+
+/// 実行を残さない判定のあとで、`cargo replay` が前の問題の実行を見せないようにする。
+pub(crate) fn forget_failed_run() {
+    // 初めからないこともある。
+    let _ = fs::remove_file(FAILED_RUN);
 }
 
 fn read_number(path: &str) -> Option<usize> {

@@ -61,6 +61,7 @@ fn break_the_books(project: &Project) -> Result<bool> {
     colleague.build()?;
     let script = read_text(format!("{directory}/moves.txt"))?;
     let verdict = review::play(&SharedProcess::new(colleague.command()), &script)?;
+    cache::forget_failed_run();
     say(&verdict.trace.transcript(None));
     let is_rewritten = is_rewritten(&colleague.sources);
     if is_rewritten && cache::has_passed("exam1") {

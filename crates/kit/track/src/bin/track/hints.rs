@@ -29,7 +29,7 @@ pub(crate) fn show(project: &Project, name: &str, nth: usize, again: &str) -> Re
         1 => format!("次のヒントは、{again} で見られる。"),
         2 if diffed.is_some() => format!("次は解答そのものである。見るなら {again} と打つ。"),
         2 => format!("次のヒントは、ほぼ解答である。見るなら {again} と打つ。"),
-        _ => format!("解答は {SOLUTIONS}/{name} にある。"),
+        _ => format!("{task} の解答は {SOLUTIONS}/{name} にある。"),
     });
     Ok(())
 }

@@ -75,7 +75,7 @@ fn judge_program(project: &Project, last: usize) -> Result<bool> {
 }
 
 /// 本物のサーバーの上のステップ `number` を判定する。
-fn judge_server_step(project: &Project, number: usize) -> Result<bool> {
+pub(crate) fn judge_server_step(project: &Project, number: usize) -> Result<bool> {
     let title = STEPS[number - 1].title;
     // 読めないファイルは、仕様やヒントを見ても直せないので、不合格と分ける。
     read_text(server_steps::file(project, STEPS[number - 1].backend))?;
@@ -83,6 +83,7 @@ fn judge_server_step(project: &Project, number: usize) -> Result<bool> {
     match &judged {
         Ok(tried) => say(&format!("✓ ステップ {number}: {title}\n  {tried}")),
         Err(report) => {
+            cache::forget_failed_run();
             say(&format!("✗ ステップ {number}: {title}\n\n{}\n", report.trim_end()));
             point_to(project, number);
         }

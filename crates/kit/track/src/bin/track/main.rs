@@ -225,26 +225,28 @@ fn finish(project: &Project, backend: Backend, words: &[&str]) -> Result<bool> {
         [seed] => seed.parse().map_err(|_| USAGE)?,
         _ => return Err(USAGE.into()),
     };
-    // この実行は文と文の間に割り込まないので、直していない SQL でも帳簿が合ってしまう。
-    if backend == Backend::Postgres && !cache::has_passed("11") {
-        return Err("先に、cargo judge 11 でステップ 11 を通す。".into());
-    }
     prepare(project, backend)?;
+    // この実行は文と文の間に割り込まないので、直していない SQL でも帳簿が合ってしまう。
+    let is_on_postgres = backend == Backend::Postgres;
+    if is_on_postgres && !judge_command::judge_server_step(project, STEPS.len())? {
+        return Ok(false);
+    }
     say(&format!("シード {seed} で始める。"));
     let _notice = ProgressLine::new("注文を処理している。20 秒ほどかかる。");
     let subject = backend.launch(project.sources.directory.as_ref(), project.command())?;
-    if backend == Backend::Own {
+    if !is_on_postgres {
         say("サーバーを落とすときは、電源断として、fsync していない記録を捨てる。");
     }
     let verdict = judge::finish(&*subject, seed, Pace::Real);
-    print(&judge::summary(&verdict));
+    if is_on_postgres && !server_steps::is_verified(project, STEPS.len())? {
+        return Err("途中で SQL が保存されたので、cargo finish --postgres をやり直す。".into());
+    }
+    print(&judge::summary(&verdict, backend));
     if !verdict.is_sound() {
-        let shorter_check = if backend == Backend::Own { "explore" } else { "judge 11" };
-        say(&format!(
-            "長い実行から原因を探すより、cargo {shorter_check} で短い例を探すほうが早い。"
-        ));
-    } else if backend == Backend::Own {
+        say("長い実行から原因を探すより、cargo explore で短い例を探すほうが早い。");
+    } else if !is_on_postgres {
         cache::complete(FINISH)?;
+        say("自作のサーバーで動かすのは、ここまでである。");
         say(&next_action::after_finish());
     } else {
         cache::complete(FINISH_ON_POSTGRES)?;

@@ -12,11 +12,13 @@ pub(crate) fn after_step(number: usize) -> String {
     }
     let sentence = match number {
         ..=LAST_PROGRAM_STEP if cache::has_passed(FINISH) => return after_finish(),
-        ..=LAST_PROGRAM_STEP => {
-            "プログラムは完成である。次は第 10 章で、ゴールの cargo finish に進む。"
+        ..=LAST_PROGRAM_STEP => "対策はそろった。次は第 10 章で、cargo finish に進む。",
+        _ if !cache::has_passed(FINISH_ON_POSTGRES) => "仕上げは、cargo finish --postgres である。",
+        _ if !cache::has_passed("10") => "残るは、第 11 章のステップ 10(cargo judge 10)である。",
+        _ => {
+            "これで全 11 ステップが終わった。おめでとう。\n\
+             設計を考えるなら第 III 部へ、本番の方式を選ぶなら第 IV 部へ進む。"
         }
-        _ if cache::has_passed(FINISH_ON_POSTGRES) => "次は第 III 部か、方式を選ぶ第 IV 部である。",
-        _ => "仕上げは、cargo finish --postgres である。",
     };
     sentence.to_owned()
 }

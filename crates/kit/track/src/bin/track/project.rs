@@ -274,10 +274,15 @@ impl Project {
         // 別のプロセスのプログラムは、応答がなければ判定が自分で気づくので、見張らない。
         let (exit_kind, printed) =
             supervisor::run(self.child(is_linked, words), is_linked, listener)?;
-        if !matches!(exit_kind, ExitKind::Failed(_)) {
+        let ExitKind::Failed(step) = exit_kind else {
             return Ok((exit_kind, printed.reader_output));
-        }
-        cache::set_failed_program(self.binary)?;
+        };
+        let command = match (self.binary.strip_prefix("exam"), words) {
+            (Some(number), _) => format!("exam {number}"),
+            (None, ["steps", ..]) => format!("judge {step}"),
+            (None, _) => words.join(" "),
+        };
+        cache::set_failure(self.binary, &command)?;
         let cause = printed.cause;
         let (report, notes) =
             failure_report::annotate(self.child(is_linked, &["replay"]), printed)?;
@@ -286,11 +291,18 @@ impl Project {
 
     /// `cargo replay`。`address` は、読者がデバッガーで起動したプログラムのものである。
     pub(crate) fn replay(&self, address: Option<&str>) -> Result<bool> {
-        let Some(address) = address else {
+        let child = if let Some(address) = address {
+            self.child(false, &["replay", address])
+        } else {
             self.compile()?;
-            return Ok(failure_report::show(self.child(self.is_linked(), &["replay"]))?);
+            self.child(self.is_linked(), &["replay"])
         };
-        Ok(failure_report::show(self.child(false, &["replay", address]))?)
+        let is_same = failure_report::show(child)?;
+        // 長い実行でも画面に残るよう、終わりに置く。
+        if let Some(command) = cache::failed_command() {
+            say(&format!("繰り返したのは、cargo {command} で不合格になった実行である。"));
+        }
+        Ok(is_same)
     }
 
     /// `words` の判定をする子プロセス。

@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use track::folders::{Book, command_in};
 use track::judge::{STEPS, sql};
 use track::process::{Backend, find_command};
 use track::terminal::ProgressLine;
@@ -10,9 +11,8 @@ use crate::cache::{self, CacheKey};
 use crate::project::{Project, Result, UNCHANGED};
 use crate::redis_step;
 
-const NO_LOCKCHECK: &str =
-    "応答とキーの TTL は、仕様に合っている。残りの判定には lockcheck が要る。
-本のフォルダーで cargo install --path crates/servers/lockcheck --locked を実行してから、やり直す。";
+/// `--debug` なら、最適化を待たず、本のためにビルドしたクレートも使える。
+const INSTALL: &str = "cargo install --path crates/servers/lockcheck --locked --debug";
 
 /// 合格なら試したことを述べる文で、不合格ならその報告である。
 pub(crate) type Judged = Result<String, String>;
@@ -48,8 +48,24 @@ fn check(project: &Project, number: usize) -> Result<Judged> {
         return Ok(Err(report));
     }
     // lockcheck のビルドは長いので、それなしで分かる誤りがなくなってから求める。
-    find_command("lockcheck").ok_or(NO_LOCKCHECK)?;
+    find_command("lockcheck").ok_or_else(ask_for_lockcheck)?;
     Ok(redis_step::run_lockcheck(project, &script))
+}
+
+fn ask_for_lockcheck() -> String {
+    let way = match Book::find() {
+        Ok(book) => format!("次のコマンドで入る。\n  ({})", command_in(&book.folder, INSTALL)),
+        Err(_) => format!("本のフォルダーで、次のコマンドを実行する。\n  {INSTALL}"),
+    };
+    format!(
+        "応答とキーの TTL は、仕様に合っている。残りの判定には lockcheck が要る。\n\
+         {way}\n1 分ほどで終わるので、cargo judge 10 をやり直す。"
+    )
+}
+
+/// いまのファイルで、ステップ `number` に通っているか。
+pub(crate) fn is_verified(project: &Project, number: usize) -> Result<bool> {
+    Ok(cache_key(project, number)?.has_passed(number))
 }
 
 fn cache_key(project: &Project, number: usize) -> Result<CacheKey> {
