@@ -40,7 +40,7 @@ pub(crate) struct Catalog {
     folders: Vec<String>,
     /// `keys` のうち、穴埋めのもの
     fill_in: Vec<String>,
-    /// 前の版にあった `章/名前`
+    /// 本からなくした `章/名前`
     pub(super) dropped: Vec<String>,
 }
 
