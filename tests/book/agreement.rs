@@ -321,7 +321,7 @@ fn no_code_and_no_output_is_typed_into_a_page() -> Result<()> {
 
 /// 読者の打つコマンドの行か。
 fn is_typed_by_the_reader(line: &str) -> bool {
-    let commands = "cargo lockcheck git cd cp export createdb psql python3 go npm node";
+    let commands = "cargo lockcheck git cd cp export psql python3 go npm node";
     line.starts_with(".venv/bin/")
         || commands.split(' ').any(|it| line.split(' ').next() == Some(it))
 }

@@ -76,10 +76,10 @@ WHERE id = :key AND status IS NULL;
 -- ANCHOR_END: close
 
 -- ANCHOR: charge
--- 始める。0 行なら請求中か支払い済みなので、ロールバックする
+-- 0 行なら請求中か支払い済みなので、ロールバックする
 UPDATE orders SET payment = 'pending', attempt = attempt + 1
 WHERE id = :order AND payment IN ('unpaid', 'declined');
--- キーは charge-order-41-1 の形で、拒否されたあとにだけ新しくなる
+-- 同じトランザクションで書く。間で落ちると、請求中のまま誰も送らない
 INSERT INTO outbox (id, order_id, payload)
 SELECT concat('charge-order-', id, '-', attempt), id, :payload
 FROM orders WHERE id = :order;
@@ -92,7 +92,8 @@ WHERE id = :order AND payment IN ('pending', 'declined');
 -- ANCHOR_END: paid
 
 -- ANCHOR: declined
--- 拒否された。:attempt は、注文の今の値ではなく、その請求のキーの末尾の数である
+-- 支払いが取り消し済みになったのを確かめてから実行する(わけは次の節)。
+-- :attempt は、注文の今の値ではなく、その請求のキーの末尾の数である
 UPDATE orders SET payment = 'declined'
 WHERE id = :order AND payment = 'pending' AND attempt = :attempt;
 -- ANCHOR_END: declined
