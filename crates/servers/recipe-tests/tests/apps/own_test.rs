@@ -171,6 +171,12 @@ fn each_shape_is_red_until_it_is_rightly_mended() -> Result<()> {
 
 #[test]
 #[ignore = "サーバーが要る"]
+fn a_false_green_turns_red_as_the_page_tells() -> Result<()> {
+    scenes_pass("false_greens.py")
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
 fn a_lock_of_any_kind_is_taken_away() -> Result<()> {
     scenes_pass("locks.py")
 }

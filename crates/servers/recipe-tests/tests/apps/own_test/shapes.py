@@ -89,10 +89,14 @@ def checks_in_the_update(db, quantity):
 def test_a_limit(design, harm, first):
     def test():
         race_orders(design, first, 5)
-        stock, orders = sql("SELECT stock, (SELECT count(*) FROM demo_shipments) FROM demo_items")
-        assert orders == 1, f"{orders} 件出荷して、在庫が {stock}"
+        assert_one_shipment()
 
     expect(harm, test)
+
+
+def assert_one_shipment():
+    stock, orders = sql("SELECT stock, (SELECT count(*) FROM demo_shipments) FROM demo_items")
+    assert orders == 1, f"{orders} 件出荷して、在庫が {stock}"
 
 
 # ── なければ作る ──
@@ -171,35 +175,63 @@ def charges_under_a_row_lock(db, api):
     charges_if_unpaid(db, api, "FOR UPDATE")
 
 
-def charges_through_the_outbox(db, api):
+def marks_as_paid(tx, *_):
+    tx.execute("UPDATE orders SET payment = 'paid' WHERE id = 41 AND payment = 'pending'")
+
+
+def start_the_charge(db):
     with db.transaction():
         start = "UPDATE orders SET payment = 'pending' WHERE id = 41 AND payment = 'unpaid'"
         if db.execute(start).rowcount:
             db.execute("INSERT INTO outbox (id, payload) VALUES ('charge-order-41-1', '')")
-    db.execute("UPDATE outbox SET last_tried_at = NULL")  # 再送までの 1 分を待たない
-    relay.relay(URL, "charge-", api.charge, lambda *_: None)
+
+
+def charges_through_the_outbox(db, api):
+    start_the_charge(db)
+    relay.relay(URL, "charge-", api.charge, marks_as_paid)
+
+
+def forgets_the_key(db, api):
+    start_the_charge(db)
+    relay.relay(URL, "charge-", lambda *_: api.charge(), marks_as_paid)
+
+
+def race_payments(design, first):
+    """同じ注文を 2 つ重ねる。偽の API と、3 回目に呼ぶ関数を返す。"""
+
+    def pay(db):
+        with suppress(TimeoutError):
+            design(db, api)
+
+    start_with_the_recipes_tables()
+    api = FakeApi()
+    request = stopping_at(None, pay)
+    race(request, request, first)
+    return api, request
+
+
+def assert_charged_once(api):
+    assert len(api.charges) == 1, f"請求が {len(api.charges)} 回"
+
+
+def assert_paid():
+    (payment,) = sql("SELECT payment FROM orders WHERE id = 41")
+    assert payment == "paid", f"注文が {payment} のまま"
 
 
 @designs(
     (charges_if_unpaid, "請求が 2 回"),
     (compares_the_version_after_charging, "請求が 2 回"),
     (charges_under_a_row_lock, "請求が 2 回"),
+    (forgets_the_key, "請求が 2 回"),
     (charges_through_the_outbox, ""),
 )
 def test_an_outside_call(design, harm, first):
-    def pay(db, api):
-        with suppress(TimeoutError):
-            design(db, api)
-
-    def test():
-        start_with_the_recipes_tables()
-        api = FakeApi()
-        request = stopping_at(None, pay, api)
-        race(request, request, first)
-        request()
-        assert len(api.charges) == 1, f"請求が {len(api.charges)} 回"
-
-    expect(harm, test)
+    api, request = race_payments(design, first)
+    sql("UPDATE outbox SET last_tried_at = NULL")
+    request()
+    expect(harm, assert_charged_once, api)
+    assert_paid()
 
 
 # ── 定期実行 ──

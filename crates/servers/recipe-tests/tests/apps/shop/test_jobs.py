@@ -5,8 +5,9 @@ from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 from functools import partial
 from importlib import import_module
+from itertools import permutations
 from unittest import skipUnless
-from unittest.mock import Mock
+from unittest.mock import Mock, patch
 
 import orders_django
 import pymysql
@@ -50,7 +51,7 @@ def accept(key, payload):
     return 200, "paid"
 
 
-def send_charges(api):
+def send_charges(api, prefix="charge-"):
     """決済のリレーを 1 回動かす。api の返す本文は、paid、declined、pending のどれかである。"""
 
     def settle(tx, key, body):
@@ -61,7 +62,7 @@ def send_charges(api):
         if body != "pending":
             views.settle(send, key, body)
 
-    return relay("charge-", api, settle)
+    return relay(prefix, api, settle)
 
 
 def payment_and_points(order):
@@ -231,6 +232,56 @@ class Jobs(ShopTest):
         self.assertEqual([webhook(2, it) for it in ["paid", "declined"]], [("paid", 100)] * 2)
         execute("UPDATE orders SET payment = 'refunded'")
         self.assertEqual(webhook(2, "paid"), ("refunded", 100))
+
+    def test_a_late_decline_charges_twice_unless_its_attempt_is_compared(self):
+        def pay_again_after_a_late_decline():
+            views.webhook("charge-order-41-1", "declined")
+            views.pay(41, "3 回目")
+
+        def unfenced(anchor):
+            return [it.replace(" AND attempt = :attempt", "") for it in statements(anchor)]
+
+        for source, yen in [(statements, 3000), (unfenced, 6000)]:
+            self.setUp()
+            views.pay(41, "card")
+            send_charges(lambda *_: (402, "declined"))
+            views.pay(41, "別")
+            api = Mock(side_effect=accept)
+            with patch("shop.views.statements", source):
+                send_charges(after(pay_again_after_a_late_decline, api))
+            send_charges(api)
+            self.assertEqual((3000 * api.call_count, payment_and_points(41)), (yen, ("paid", 100)))
+
+    def test_a_checkout_sends_only_its_own_charge_if_the_prefix_ends_in_a_hyphen(self):
+        for prefix, other in [("charge-order-41-", "pending"), ("charge-order-41", "paid")]:
+            self.setUp()
+            execute("INSERT INTO orders (id) VALUES (410)")
+            views.pay(410, "card")
+            views.pay(41, "card")
+            self.assertEqual(send_charges(accept, prefix), [])
+            self.assertEqual([payment_and_points(it)[0] for it in [41, 410]], ["paid", other])
+
+    def test_a_checkout_and_the_periodic_relay_send_once_between_them(self):
+        for first, second in permutations(["charge-order-41-", "charge-"]):
+            self.setUp()
+            views.pay(41, "card")
+            api = Mock(side_effect=accept)
+            self.assertEqual(
+                send_charges(after(partial(send_charges, api, second), api), first), []
+            )
+            self.assertEqual((api.call_count, payment_and_points(41)), (1, ("paid", 100)))
+
+    def test_the_periodic_relay_picks_up_what_a_checkout_could_not_send(self):
+        api = Mock(side_effect=[TimeoutError(), (200, "paid")])
+        views.pay(41, "card")
+        self.assertEqual(send_charges(api, "charge-order-41-"), ["charge-order-41-1"])
+        a_minute_passes()
+        self.assertEqual((send_charges(api), payment_and_points(41)), ([], ("paid", 100)))
+
+    def test_a_relay_called_before_the_commit_sees_no_row(self):
+        with transaction.atomic():
+            views.pay(41, "card")
+            self.assertEqual(send_charges(self.fail, "charge-order-41-"), [])
 
     def test_a_payment_that_succeeds_after_its_decline_cannot_be_made_again(self):
         views.pay(40, "card")

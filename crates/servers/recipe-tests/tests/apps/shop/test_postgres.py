@@ -34,6 +34,7 @@ from shop.support import (
     wait_for_waiters,
     winners,
 )
+from shop.views import all_or_nothing
 
 
 def call(function):
@@ -153,6 +154,41 @@ class Postgres(ShopTest):
             with patch("lease.RENEW_AFTER", 1):
                 self.assertRaises(KeyError, with_lease, "batch", batch)
         self.assertEqual((len(sent), Order.objects.filter(done=True).count()), (14, 14))
+
+    def test_a_charge_sent_before_the_commit_outlives_its_row(self):
+        api = Mock(side_effect=jobs.accept)
+        with psycopg.connect(URL) as db:
+            for sql in statements("charge"):
+                db.execute(sql.replace(":order", "41").replace(":payload", "'card'"))
+            jobs.outbox.relay_one(db, "charge-order-41-1", api, Mock())
+            db.rollback()
+        api.assert_called_once()
+        self.assertEqual(execute("SELECT id FROM outbox WHERE order_id = 41"), [])
+        self.assertEqual(jobs.payment_and_points(41), ("unpaid", 0))
+
+    def test_two_fenced_rows_keep_their_total_only_if_a_refusal_rolls_back(self):
+        register = (FILES / "conditional-write/register.sql").read_text()
+        write = (FILES / "conditional-write/token.sql").read_text()
+
+        def plan_a_move(token):
+            for item in [42, 43]:
+                execute(register, id=item, token=token)
+            source, target = stocks()
+            moved = {42: source - 3, 43: target + 3}
+            return [(write, {"id": it, "stock": moved[it], "token": token}) for it in moved]
+
+        def one_by_one(steps):
+            return all(execute(sql, **values) for sql, values in steps)
+
+        never_rolls_back = transaction.atomic(one_by_one)
+        for send, total in [(one_by_one, 197), (never_rolls_back, 197), (all_or_nothing, 200)]:
+            self.setUp()
+            execute("ALTER TABLE items ADD token BIGINT NOT NULL DEFAULT 0")
+            stale = plan_a_move(token=1)
+            execute(register, id=43, token=2)  # 次の持ち主が、足す側の行に登録した
+            self.assertFalse(send(stale))
+            self.assertTrue(send(plan_a_move(token=3)))
+            self.assertEqual(sum(stocks()), total)
 
     def test_query_runs_the_versioned_update(self):
         execute("""ALTER TABLE items ADD sku BIGINT GENERATED ALWAYS AS (id) STORED,
