@@ -6,6 +6,7 @@ import {
   FOUND,
   LOOKALIKES,
   MENDED,
+  PREVENTIONS,
   QUESTIONS,
   REPORTS,
   SYMPTOMS,
@@ -244,6 +245,10 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
       }
     },
   );
+
+  await t.test("防ぎ方の問いには、レシピが初めに出る", async () => {
+    for (const words of PREVENTIONS) assert.match((await topOf(words))[0], /^recipes_/, words);
+  });
 
   await t.test("語や識別子の一部では、カードを選ばない", async () => {
     for (const [words, id] of Object.entries(LOOKALIKES)) {

@@ -113,6 +113,11 @@ export const SYMPTOMS = {
   重複実行: "incident_cards.html#repeated",
   "ジョブ 二重実行": "incident_cards.html#repeated",
   "タイムアウト 二重購入": "incident_cards.html#repeated",
+  可視性タイムアウト: "incident_cards.html#lost",
+  "SQS 可視性タイムアウト": "incident_cards.html#lost",
+  "ZooKeeper セッションタイムアウト": "incident_cards.html#lost",
+  "ロック 取得 タイムアウト": "incident_cards.html#busy",
+  多重起動防止が効かない: "incident_cards.html#repeated",
   連打: "recipes_payment.html#inbox",
   ダブルクリック: "recipes_payment.html#inbox",
   二重クリック: "recipes_payment.html#inbox",
@@ -130,7 +135,24 @@ export const LOOKALIKES = {
   laravel_unique_job: "",
   max_retry_count_exceeded: "",
   exchange: "",
+  選挙タイムアウト: "",
+  タイムアウトの決め方: "",
+  相互排他: "",
+  競合状態: "",
+  ライブマイグレーション: "",
+  時刻のずれ: "",
+  オフセットコミット: "",
+  読む順番: "",
 };
+
+/** 防ぎ方を尋ねる問い。障害のカードではなく、レシピが初めに出る。 */
+export const PREVENTIONS = [
+  "cron 多重起動 防止",
+  "多重起動防止",
+  "バッチ 二重実行 防止",
+  "cronの重複実行を防ぐ",
+  "二重請求 防止",
+];
 
 /** 言葉の一部だけが本にある、よその話。 */
 export const UNRELATED = [
