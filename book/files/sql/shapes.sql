@@ -76,7 +76,7 @@ WHERE id = :key AND status IS NULL;
 -- ANCHOR_END: close
 
 -- ANCHOR: charge
--- 0 行なら請求中か支払い済みなので、ロールバックする
+-- 0 行なら、いまは払えない注文なのでロールバックする
 UPDATE orders SET payment = 'pending', attempt = attempt + 1
 WHERE id = :order AND payment IN ('unpaid', 'declined');
 -- 同じトランザクションで書く。間で落ちると、請求中のまま誰も送らない
