@@ -4,6 +4,7 @@ mod diagnostics;
 mod folders;
 mod keeping;
 mod pasting;
+mod variants;
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpStream;
@@ -19,11 +20,7 @@ use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use regex::Regex;
 use tempfile::TempDir;
 use tests::root;
-use track::judge::LAST_PROGRAM_STEP;
 use track::judge::exam::cost::{BASELINE, REFERENCE, syncs};
-
-/// 誤った解答と、変わった作りの正しい解答。形は、そのファイルの先頭にある。
-const VARIANTS: [&str; 2] = [include_str!("variants.txt"), include_str!("exams.txt")];
 
 // コマンドに期待する結果。`Project::cargo` などの `is_ok` に渡す。
 const SUCCEEDS: bool = true;
@@ -395,41 +392,6 @@ fn an_error_in_the_sql_is_named_with_its_line() -> Result<()> {
         fs::write(project.path("src/postgres.sql"), sql)?;
         let printed = project.cargo("judge 11", FAILS)?;
         assert!(printed.contains(&format!("postgres.sql:{number}:")), "{printed}");
-    }
-    Ok(())
-}
-
-#[test]
-#[ignore = "1 つずつビルドして判定する"]
-fn weekly_wrong_solutions_fail_and_unusual_right_ones_pass() -> Result<()> {
-    let project = Project::new()?;
-    // 成績表は、いつも合格にする。
-    project.fake("lockcheck", "true")?;
-    for variant in VARIANTS.iter().flat_map(|text| text.split("\n== ").skip(1)) {
-        // 見出しは「正か誤 ステップ 説明」で、「 → 判定の文の一部」が続く。正答では省ける。
-        let (head, edits) = variant.split_once('\n').context("書き換えがない")?;
-        let [verdict, step, ..] = head.split(' ').collect::<Vec<_>>()[..] else {
-            bail!("{head} を読めない");
-        };
-
-        // 解答を置き、「-- ファイル」ごとの書き換えを加える。
-        let line = project.prepare(step)?;
-        for edit in edits.split("-- ").skip(1) {
-            let (file, change) = edit.split_once('\n').context("ファイルの名前がない")?;
-            let (before, after) = change.split_once("\n=>").context("=> がない")?;
-            project.edit(file, before, after.trim())?;
-        }
-
-        // 読者と同じく、1 つずつステップを進める。誤答は、その誤りを初めて問うステップで落ちる。
-        let number = step.parse().ok().filter(|number: &usize| *number <= LAST_PROGRAM_STEP);
-        let mut earlier = (1..number.unwrap_or(0)).map(|it| format!("judge {it}"));
-        let line = earlier.find(|it| project.cargo(it, SUCCEEDS).is_err()).unwrap_or(line);
-        let printed = project.cargo(&line, verdict == "正").context(head)?;
-        let named = head.split(" → ").nth(1);
-        ensure!(verdict == "正" || named.is_some(), "{head}: 捕まえる規則を書く");
-        // ステップの誤答は、矢印の文の規則が捕まえている。結末の文は、その結果にすぎない。
-        let arrow = printed.lines().find(|line| number.is_some() && line.contains('↑'));
-        ensure!(arrow.unwrap_or(&printed).contains(named.unwrap_or("✓")), "{head}\n{printed}");
     }
     Ok(())
 }

@@ -8,11 +8,35 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use regex::Regex;
+use track::language::Language;
 
+use super::variants::solution;
 use super::{FAILS, Project, SUCCEEDS};
 
 /// 形は、そのファイルの先頭にある。
 const SLIPS: &str = include_str!("../mistakes.txt");
+
+/// `slip` のうち、`mark` で始まる行の文字列。
+fn marked(slip: &str, mark: char) -> impl Iterator<Item = String> {
+    let texts = slip.lines().filter_map(move |line| line.strip_prefix(mark));
+    texts.map(|text| text.get(1..).unwrap_or_default().replace("\\n", "\n"))
+}
+
+#[test]
+fn every_slip_finds_its_text_in_the_solution() -> Result<()> {
+    for slip in SLIPS.split("\n== ").skip(1) {
+        let [name, step, stem, _] = slip.splitn(4, ' ').collect::<Vec<_>>()[..] else {
+            bail!("{slip} を読めない");
+        };
+        let language = Language::ALL.into_iter().find(|it| it.name.eq_ignore_ascii_case(name));
+        let mut text = solution(language.context(slip)?, step, stem)?;
+        for (before, after) in marked(slip, '-').zip(marked(slip, '+')) {
+            ensure!(text.contains(&before), "解答に {before} がない。mistakes.txt を直す: {slip}");
+            text = text.replacen(&before, &after, 1);
+        }
+    }
+    Ok(())
+}
 
 /// `language` の書き損じを 1 つずつ `project` に入れて、判定の文を確かめる。
 fn check_slips(project: &Project, language: &str, extension: &str) -> Result<()> {
@@ -22,10 +46,7 @@ fn check_slips(project: &Project, language: &str, extension: &str) -> Result<()>
         let [_, step, stem, _] = slip.splitn(4, ' ').collect::<Vec<_>>()[..] else {
             bail!("{slip} を読めない");
         };
-        let marked = |mark: char| {
-            let texts = slip.lines().filter_map(move |line| line.strip_prefix(mark));
-            texts.map(|text| text.get(1..).unwrap_or_default().replace("\\n", "\n"))
-        };
+        let marked = |mark| marked(slip, mark);
         let file = format!("{}/{stem}.{extension}", project.source);
         project.solve(step.parse()?)?;
         for (before, after) in marked('-').zip(marked('+')) {

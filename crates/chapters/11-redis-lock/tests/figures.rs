@@ -10,7 +10,7 @@ const RECORDED: &str = "crates/chapters/11-redis-lock/recorded";
 
 /// ひな型の Lua で `cargo accident 10` を動かした記録。
 #[test]
-fn the_starter_loses_an_update() -> Result<()> {
+fn the_starter_is_the_recorded_code() -> Result<()> {
     let renewal = "INSTA_UPDATE=always cargo test -p tests --test track -- --ignored runs_on_redis";
     pinning::shows_a_record(renewal);
     let snapshot = include_str!("../../../../tests/snapshots/track__accident_10.snap");

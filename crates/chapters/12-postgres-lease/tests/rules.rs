@@ -10,7 +10,7 @@ const RENEW: &str =
 
 /// ひな型の SQL で `cargo accident 11` を動かした記録。解答の SQL の記録も、同じコマンドが取る。
 #[test]
-fn the_recorded_sql_loses_an_update_until_it_is_mended() -> Result<()> {
+fn the_sql_is_the_recorded_code() -> Result<()> {
     pinning::shows_a_record(RENEW);
     let snapshot = include_str!("../../../../tests/snapshots/track__accident_11.snap");
     pinning::announce(snapshot.rsplit("---").next().unwrap_or(snapshot));

@@ -45,12 +45,7 @@ impl Machine {
 
     /// プロセス `pid` の開始時刻。このサーバーで動いていなければ 0。
     pub fn start_time(&self, pid: u32) -> u64 {
-        self.started(pid).unwrap_or(0)
-    }
-
-    /// プロセス `pid` の開始時刻。このサーバーで動いていなければ `None`。6.0 の答えが呼ぶ。
-    pub fn started(&self, pid: u32) -> Option<u64> {
-        self.is_running(pid).then_some(self.running.started)
+        if self.is_running(pid) { self.running.started } else { 0 }
     }
 }
 

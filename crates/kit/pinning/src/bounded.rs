@@ -5,7 +5,6 @@ use model_check::{Monitor, Narrate, Report, StopReason, Violations, check};
 use snapshot_format::Provenance;
 
 use crate::figure::Figure;
-use crate::search::SearchError;
 
 /// `cargo test` のたびにやり直す探索の、状態の数の上限。これを超える探索を「大きい」と呼ぶ。
 pub const SMALL_SEARCH: usize = 40_000;
@@ -13,6 +12,34 @@ pub const SMALL_SEARCH: usize = 40_000;
 pub(crate) const LARGEST_SEARCH: usize = 10_000_000;
 /// 上限を [`LARGEST_SEARCH`] に広げる環境変数。
 const LONG_SEARCH: &str = "LONG_SEARCH";
+
+/// 探索の記録を作れなかった理由と、その探索の名前。
+#[derive(Debug, PartialEq, thiserror::Error)]
+pub enum SearchError {
+    /// やり直した結果か、大きい探索の前提が、記録と違う
+    #[error(
+        "探索「{0}」が記録と合わない。意図した変化なら、INSTA_UPDATE=always をつけて探索し直す。"
+    )]
+    Changed(String),
+    /// 大きい探索に `Search::large` がないか、狭めたモデルがないか、それも大きい
+    #[error(
+        "探索「{0}」は {SMALL_SEARCH} 状態を超える。\
+         範囲を狭めるか、それに収まるモデルを Search::large に渡す。"
+    )]
+    TooLarge(String),
+    /// 上限までに結論が出なかった。名前の代わりに、そこまでの結果と続け方を述べる文を持つ
+    #[error("{0}")]
+    CutShort(String),
+    /// 名前の同じ手がある
+    #[error("探索「{0}」に、key の同じ手がある。同じ状態で選べる手には、違う key をつける。")]
+    Ambiguous(String),
+    /// 反例が、描けるデータにならない
+    #[error("探索「{0}」の反例を図にできないので、draw を直す: {1}")]
+    Undrawable(String, String),
+    /// 同じ名前の探索が 2 つある
+    #[error("探索「{0}」が 2 つある。片方の名前を変える。")]
+    Duplicate(String),
+}
 
 /// このテストで調べてよい状態の数。
 pub(crate) fn limit() -> usize {

@@ -20,13 +20,13 @@ mod search_records;
 mod searches;
 mod sources;
 
-pub use bounded::{NoCounterexample, SMALL_SEARCH, explore};
+pub use bounded::{NoCounterexample, SMALL_SEARCH, SearchError, explore};
 pub use error::ChapterError;
 pub use figure::{Figure, enclosing_function, harmful_steps};
 pub use model_run::ModelRun;
 pub use progress::{Judged, Progress};
 pub use run_table::{RunCell, RunTable};
-pub use search::{RerunPolicy, Search, SearchError};
+pub use search::{RerunPolicy, Search};
 pub use search_records::{SearchRecord, SearchRecords};
 pub use searches::Searches;
 pub use snapshot_format::{Provenance, lines};

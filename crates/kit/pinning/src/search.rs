@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use model_check::{Monitor, Narrate, Report, StopReason, Transition, Violations, check};
 
-use crate::bounded::{LARGEST_SEARCH, SMALL_SEARCH, concluded, limit};
+use crate::bounded::{LARGEST_SEARCH, SMALL_SEARCH, SearchError, concluded, limit};
 use crate::search_records::{Assumptions, SearchRecord, SearchRecords, Summary};
 
 /// 大きい探索をいつやり直すか。小さい探索は、どの場合にもやり直す。
@@ -16,34 +16,6 @@ pub enum RerunPolicy {
     Stale,
     /// すべてやり直す([`Searches::pin_afresh`](crate::Searches::pin_afresh))
     All,
-}
-
-/// 探索の記録を作れなかった理由と、その探索の名前。
-#[derive(Debug, PartialEq, thiserror::Error)]
-pub enum SearchError {
-    /// やり直した結果か、大きい探索の前提が、記録と違う
-    #[error(
-        "探索「{0}」が記録と合わない。意図した変化なら、INSTA_UPDATE=always をつけて探索し直す。"
-    )]
-    Changed(String),
-    /// 大きい探索に [`Search::large`] がないか、狭めたモデルがないか、それも大きい
-    #[error(
-        "探索「{0}」は {SMALL_SEARCH} 状態を超える。\
-         範囲を狭めるか、それに収まるモデルを Search::large に渡す。"
-    )]
-    TooLarge(String),
-    /// 上限までに結論が出なかった。名前の代わりに、そこまでの結果と続け方を述べる文を持つ
-    #[error("{0}")]
-    CutShort(String),
-    /// 名前の同じ手がある
-    #[error("探索「{0}」に、key の同じ手がある。同じ状態で選べる手には、違う key をつける。")]
-    Ambiguous(String),
-    /// 反例が、描けるデータにならない
-    #[error("探索「{0}」の反例を図にできないので、draw を直す: {1}")]
-    Undrawable(String, String),
-    /// 同じ名前の探索が 2 つある
-    #[error("探索「{0}」が 2 つある。片方の名前を変える。")]
-    Duplicate(String),
 }
 
 /// 記録する幅優先探索の指定。使い方は [`Searches`](crate::Searches) にある。

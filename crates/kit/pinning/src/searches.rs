@@ -4,7 +4,8 @@ use std::path::Path;
 
 use model_check::{Monitor, Narrate};
 
-use crate::search::{AnySearch, RerunPolicy, Search, SearchError};
+use crate::bounded::SearchError;
+use crate::search::{AnySearch, RerunPolicy, Search};
 use crate::search_records::SearchRecords;
 use crate::{PinError, is_updating, lines, pin};
 

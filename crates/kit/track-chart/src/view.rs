@@ -4,10 +4,7 @@ use track::engine::{
     Client, Delivery, Event, EventKind, Exchange, Finding, Properties, Property, Trace,
 };
 use track::judge::Step;
-use track::{Role, Verb};
-
-use crate::draft::LOCK;
-use crate::exchanges::destination;
+use track::{Call, Role, Verb};
 
 /// 図の見せ方。ロックの取得、延長、解放と、故障は、どの図にも描く。
 #[derive(Clone, Copy, Debug)]
@@ -200,7 +197,7 @@ fn is_marked_on_lock(fault: &Event) -> bool {
     match fault.what {
         EventKind::Restarted(restart) => restart.role == Role::Lock,
         EventKind::Exchanged(Exchange { call, delivery: Delivery::ReplyLate(_), .. }) => {
-            destination(call) == LOCK
+            matches!(call, Call::Ask(request) if request.role() == Role::Lock)
         }
         _ => false,
     }

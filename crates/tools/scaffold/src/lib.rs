@@ -23,6 +23,10 @@ const JUDGE: &str = ".judge";
 /// 修了課題の解答。
 const EXAMS: &str = "crates/chapters/10-explore/exams";
 
+/// この本とつなげないほど古いプロジェクトへの案内。そのプロジェクトには、何も書かない。
+pub const OUTDATED: &str = "古い本で作ったプロジェクトは、本のフォルダーの cargo track new で\
+    別の場所に作り直し、書いたファイルをコピーする。";
+
 const USAGE: &str = "使い方:
   cargo track new ディレクトリ [--lang 言語]   自分のプロジェクトを作る
   cargo track install ディレクトリ             この本の判定と解答を入れ直す
@@ -195,11 +199,7 @@ fn share_files(root: &Path, directory: &Path, language: &Language) -> Result<()>
 /// `track new` で作ったプロジェクト `directory` の言語。
 fn language_of(directory: &Path) -> Result<&'static Language> {
     let name = directory.display();
-    ensure!(
-        !directory.join("track/solutions").exists(),
-        "{name} は第 3.0 版までに作ったもので、自分の判定を含んでいるので、そのまま使える。\
-         新しい判定を使うには、cargo track new で別のプロジェクトを作り、書いたファイルをコピーする。"
-    );
+    ensure!(!directory.join("track/solutions").exists(), OUTDATED);
     let aliases = fs::read_to_string(directory.join(".cargo/config.toml")).unwrap_or_default();
     Language::of(directory).filter(|_| aliases.contains("-- judge")).with_context(|| {
         format!("{name} は、cargo track new で作ったプロジェクトではない。その直下を指定する。")

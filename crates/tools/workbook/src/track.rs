@@ -1,11 +1,10 @@
 //! `cargo run -- track`。読者のプロジェクトの事故を、本と同じ図に描く。
 
-use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, bail};
 use clap::Subcommand;
 use track::engine::Trace;
 use track::judge::{Pace, STEPS, Step};
@@ -30,51 +29,21 @@ pub(crate) enum Command {
         #[arg(last = true)]
         program: Vec<String>,
     },
-    /// 第 2.0 版で作ったプロジェクトの cargo accident が呼ぶ
-    Accident {
-        /// ステップ
-        step: String,
-        /// プログラムを起動するコマンド
-        #[arg(last = true)]
-        program: Vec<String>,
-    },
-    /// cargo track のコマンド。第 4.0 版で作ったプロジェクトの README は、こちらを案内している
+    /// もうないコマンド
     #[command(external_subcommand)]
-    Moved(Vec<OsString>),
+    Unknown(Vec<String>),
 }
 
 /// コマンドを動かす。
 pub(crate) fn run(command: Command) -> Result<ExitCode> {
     match command {
-        Command::Moved(arguments) => scaffold::run(arguments).map(|()| ExitCode::SUCCESS),
         Command::Draw { step, source, program } => {
             // ステップは 1 から数える。0 は、桁あふれして範囲の外になる。
             let step = STEPS.get(step.wrapping_sub(1)).context("そのステップはない")?;
             draw(step, &source, program)
         }
-        Command::Accident { step, program } => hand_back(&step, &program),
+        Command::Unknown(words) => bail!("track {} はない。{}", words[0], scaffold::OUTDATED),
     }
-}
-
-/// 第 2.0 版のプログラムは、いまのエンジンと話せない。
-/// 本の場所を忘れさせ、そのプロジェクトの判定に任せる。
-fn hand_back(step: &str, program: &[String]) -> Result<ExitCode> {
-    // `.cargo/book` がなくなれば、プロジェクトの判定は、このプログラムを呼ばなくなる。
-    let current = std::env::current_dir()?;
-    let mut pointers = current.ancestors().map(|directory| directory.join(".cargo/book"));
-    let pointer =
-        pointers.find(|path| path.exists()).context("自分のプロジェクトの中で実行する")?;
-    fs::remove_file(pointer)?;
-    say("このプロジェクトは第 2.0 版で作ったものなので、これからは図を描かずに事故だけを起こす。");
-
-    // ステップ 10 のコマンドには、プロジェクトの判定が「track on-redis --」を前置きしている。
-    // 二重にならないように、最後の「--」より後ろだけを渡す。
-    let program = program.rsplit(|word| word == "--").next().unwrap_or_default();
-    let status = std::process::Command::new("cargo")
-        .args(["accident", step, "--"])
-        .args(program)
-        .status()?;
-    Ok(if status.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 /// `program` でステップの事故を起こし、その図を描く。図を描けなくても、事故の結末を返す。

@@ -1,6 +1,5 @@
 //! 故障の言葉を置くところ。自分の列のほかに、その手で空いている隣のレーンも使う。
 
-use super::columns::Place;
 use super::words::{Cells, Squeeze, TextKind, least_width, wrap_evenly};
 use crate::layout::{Layout, Shape, Span};
 use crate::model::LaneKind;
@@ -66,20 +65,20 @@ fn is_sending(layout: &Layout, step: usize, lane: usize) -> bool {
     late.any(|placed_arrow| (placed_arrow.sent..=placed_arrow.step).contains(&step))
 }
 
-/// 手 `step` の `lane` の故障の言葉を、置ける幅で折る。
+/// 手 `step` の `lane` の故障の言葉を、自分のレーンの幅 `own_room` と、借りられる幅で折る。
 pub(super) fn plate(
     layout: &Layout,
     cells: &Cells,
     (step, lane): (usize, usize),
-    places: &[Place],
+    widths: &[usize],
+    own_room: usize,
 ) -> Plate {
     let faults = || cells[lane].iter().filter(|said| said.text_kind == TextKind::Fault);
     let Some(least) = faults().map(|it| least_width(&it.words, Squeeze::Phrases)).max() else {
         return Plate::default();
     };
-    let widths = Vec::from_iter(places.iter().map(|place| place.width));
-    let Borrowed { left, right } = Borrowed::at(layout, cells, (step, lane), &widths);
-    let right = places[lane].room + right;
+    let Borrowed { left, right } = Borrowed::at(layout, cells, (step, lane), widths);
+    let right = own_room + right;
     let is_left = right < least && least <= left;
     let room = if is_left { left } else { right };
     Plate { lines: faults().flat_map(|said| wrap_evenly(&said.words, room)).collect(), is_left }

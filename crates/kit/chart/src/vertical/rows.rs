@@ -54,6 +54,7 @@ pub(super) fn rows(
     mut top: usize,
 ) -> Vec<Row> {
     let places = &columns.places;
+    let widths = Vec::from_iter(places.iter().map(|place| place.width));
     let mut rows = Vec::new();
     for (step, cell) in cells.iter().enumerate() {
         // レーンごとの言葉を、そのレーンの幅で折る。
@@ -62,7 +63,7 @@ pub(super) fn rows(
         for (lane, place) in places.iter().enumerate() {
             let others = cell[lane].iter().filter(|said| said.text_kind != TextKind::Fault);
             lines.push(others.flat_map(|said| said.wrap(place.room)).collect());
-            faults.push(plate(layout, cell, (step, lane), places));
+            faults.push(plate(layout, cell, (step, lane), &widths, place.room));
         }
         let (losses, strips): (Vec<_>, Vec<_>) =
             strips(layout, columns, step).into_iter().partition(Strip::is_loss);

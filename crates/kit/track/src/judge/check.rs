@@ -152,7 +152,8 @@ impl Step {
                     runs.set(runs.get() + 1);
                     runs.get() < MOST_RUNS
                 };
-                let outcome = scope.search(subject, self, bound, &may_go_on)?;
+                let outcome =
+                    scope.search(subject, self.rules, self.properties, bound, &may_go_on)?;
                 // 上限の大きい探索は、小さい探索の実行を含むので、最後の 1 回だけを数える。
                 if bound == scope.bound {
                     coverage.runs += outcome.runs;
@@ -215,7 +216,8 @@ pub fn explore(
     let step = &STEPS[LAST_PROGRAM_STEP - 1];
     let mut explored = Explored { runs: 0, is_complete: true };
     for scope in EXPLORED.iter().filter(|scope| bound <= scope.bound) {
-        let outcome = confirmed(subject, scope.search(subject, step, bound, may_go_on))?;
+        let judged = scope.search(subject, step.rules, step.properties, bound, may_go_on);
+        let outcome = confirmed(subject, judged)?;
         explored.runs += outcome.runs;
         explored.is_complete &= outcome.is_complete;
     }

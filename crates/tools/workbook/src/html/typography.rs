@@ -90,9 +90,38 @@ pub(crate) fn soften_headings(markdown: &str) -> String {
     out.finish()
 }
 
+/// 全角文字の並びを `<span class="w">` で包む。スタイルシートが、全角を半角 2 つの幅にそろえる。
+///
+/// 空行で HTML ブロックが終わらないように、改行は文字参照にする。
+pub(crate) fn widen(text: &str) -> String {
+    widen_html(&escape(text))
+}
+
+/// エスケープの済んだ `html` の、[`widen`]。
+pub(crate) fn widen_html(html: &str) -> String {
+    let characters: Vec<char> = html.chars().collect();
+    let mut out = String::new();
+    for run in characters.chunk_by(|a, b| is_wide(*a) == is_wide(*b)) {
+        let html = String::from_iter(run);
+        if is_wide(run[0]) {
+            out += &format!(r#"<span class="w">{html}</span>"#);
+        } else {
+            out += &html;
+        }
+    }
+    out.replace('\n', "&#10;")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_wide_runs_are_wrapped() {
+        assert_eq!(widen("A 取得 #1"), r#"A <span class="w">取得</span> #1"#);
+        assert_eq!(widen("1 < 2"), "1 &lt; 2");
+        assert_eq!(widen("全角"), r#"<span class="w">全角</span>"#);
+    }
 
     #[test]
     fn katakana_is_kept_whole_only_outside_tags() {

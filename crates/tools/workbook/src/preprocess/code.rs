@@ -10,8 +10,7 @@ use ra_ap_rustc_lexer::{FrontmatterAllowed, LiteralKind, TokenKind, tokenize};
 use similar::ChangeTag;
 use unicode_width::UnicodeWidthStr as _;
 
-use crate::html::typography::escape;
-use crate::preprocess::figures::{widen, widen_html};
+use crate::html::typography::{escape, widen, widen_html};
 use crate::preprocess::{commands, highlight};
 
 /// 囲みの言語に `lua,file=write.lua` のように続けて書く、ファイルの名前の印。

@@ -5,7 +5,7 @@
 use anyhow::Result;
 use chart::{Drawing, LaneKind, Table, Timeline};
 
-use crate::html::typography::{breakable, escape, is_wide};
+use crate::html::typography::{breakable, escape, widen};
 use crate::preprocess::numbering::Place;
 use crate::preprocess::tables::Grid;
 use crate::preprocess::{code, commands};
@@ -157,38 +157,9 @@ pub(crate) fn command(line: &str, output: &str) -> String {
     code::labeled(commands::folder(line), pre)
 }
 
-/// 全角文字の並びを `<span class="w">` で包む。スタイルシートが、全角を半角 2 つの幅にそろえる。
-///
-/// 空行で HTML ブロックが終わらないように、改行は文字参照にする。
-pub(crate) fn widen(text: &str) -> String {
-    widen_html(&escape(text))
-}
-
-/// エスケープの済んだ `html` の、[`widen`]。
-pub(super) fn widen_html(html: &str) -> String {
-    let characters: Vec<char> = html.chars().collect();
-    let mut out = String::new();
-    for run in characters.chunk_by(|a, b| is_wide(*a) == is_wide(*b)) {
-        let html = String::from_iter(run);
-        if is_wide(run[0]) {
-            out += &format!(r#"<span class="w">{html}</span>"#);
-        } else {
-            out += &html;
-        }
-    }
-    out.replace('\n', "&#10;")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn only_wide_runs_are_wrapped() {
-        assert_eq!(widen("A 取得 #1"), r#"A <span class="w">取得</span> #1"#);
-        assert_eq!(widen("1 < 2"), "1 &lt; 2");
-        assert_eq!(widen("全角"), r#"<span class="w">全角</span>"#);
-    }
 
     #[test]
     fn a_command_begins_with_a_prompt_and_has_no_blank_line() {

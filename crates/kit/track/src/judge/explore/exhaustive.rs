@@ -5,8 +5,8 @@ use crate::api::protocol::{INITIAL_STOCK, Ms};
 use crate::engine::{
     Client, Fault, Job, Properties, Property, Search, SearchResult, Setup, Subject, seconds,
 };
-use crate::judge::step::Step;
-use crate::judge::verdict::Judged;
+use crate::judge::spec::rule::Rule;
+use crate::judge::verdict::{Judged, Verdict};
 
 /// 1 つの探索の範囲。
 #[derive(Clone, Copy, Debug)]
@@ -136,17 +136,17 @@ pub(crate) fn describe(setup: Setup, jobs: &[Job]) -> String {
 }
 
 impl SearchScope {
-    /// 故障を `bound` 個まで入れる実行を、`step` の仕様に照らす。
+    /// 故障を `bound` 個まで入れる実行を、`rules` と `properties` に照らす。
     /// `may_go_on` が `false` を返したら、途中でやめる。
     /// 呼び出し元は、`self.bound` 以下の `bound` を選ぶ。
     pub(crate) fn search(
         &self,
         subject: &dyn Subject,
-        step: &Step,
+        rules: &'static [Rule],
+        properties: Properties,
         bound: usize,
         may_go_on: &dyn Fn() -> bool,
     ) -> Judged<SearchResult> {
-        let properties = step.properties;
         let setup = fitted(self.workload.setup, properties);
         let jobs = self.workload.jobs();
         let search = Search { setup, jobs: &jobs, faults: self.faults, bound, properties };
@@ -155,6 +155,6 @@ impl SearchScope {
             return Ok(outcome);
         };
         trace.title = describe(setup, &jobs);
-        Err(Box::new(step.judge(trace)))
+        Err(Box::new(Verdict::of(trace, rules, properties)))
     }
 }
