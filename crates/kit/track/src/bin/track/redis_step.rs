@@ -24,7 +24,8 @@ const COUNTER_KEY: &str = "{stock}:tokens";
 const FAILED: i32 = 1;
 
 const FALSE: &str = "\nないキーを読むと、nil でなく false が返る。";
-const STRINGS: &str = "\nARGV と GET の値は文字列である。数と比べるなら、tonumber でそろえる。";
+const STRINGS: &str =
+    "\nARGV と GET の値は文字列である。数として比べるなら、両辺を tonumber でそろえる。";
 /// よくある書き損じへの Redis のメッセージの一部と、直し方。最初に合うものを使う。
 const REMEDIES: [(&str, &str); 9] = [
     ("boolean", FALSE),

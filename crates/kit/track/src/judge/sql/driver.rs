@@ -20,6 +20,8 @@ const SLACK: Ms = 30_000;
 const WAITS: &str = "(ロックを待つ)";
 /// 時系列に見せる SQL の文字数。
 const SQL_WIDTH: usize = 50;
+/// 読んだ行をロックする句。
+const ROW_LOCKS: [&str; 3] = ["FOR UPDATE", "FOR NO KEY UPDATE", "FOR SHARE"];
 
 /// 途中で止める側のセッションの添字。
 const STALLED: usize = 0;
@@ -290,14 +292,28 @@ fn exchange(request: Request, outcome: &Result<Reply>) -> String {
 /// `statement` を 1 行に切り詰めて、`result` を添える。
 fn show(statement: &Statement, result: &str) -> String {
     let mut sql = statement.sql().split_whitespace().collect::<Vec<_>>().join(" ");
+    let (clause, remark) = decisive_clause(&sql.to_uppercase()).unwrap_or_default();
     if sql.chars().count() > SQL_WIDTH {
-        sql = format!("{sql:.kept$}…", kept = SQL_WIDTH - 1);
+        sql = format!("{sql:.kept$}…{clause}", kept = SQL_WIDTH - 1 - clause.len());
     }
     // BEGIN や COMMIT のような 1 語の文には、失敗しないかぎり、見せる結果がない。
     if !sql.contains(' ') && result == "0 行" {
         return sql;
     }
-    format!("{sql:SQL_WIDTH$}  {result}")
+    let remark = if result == "0 行" { remark } else { "" };
+    format!("{sql:SQL_WIDTH$}  {result}{remark}")
+}
+
+/// 競合の結果を左右するので切り詰めても残す句と、`sql` が 0 行で終わったときに添える文。
+fn decisive_clause(sql: &str) -> Option<(&'static str, &'static str)> {
+    if sql.starts_with("INSERT INTO ORDERS") && sql.contains("DO NOTHING") {
+        return Some((
+            "DO NOTHING",
+            "\n     (注文が重複してもエラーにならず、ロールバックされない)",
+        ));
+    }
+    let lock = ROW_LOCKS.into_iter().find(|it| sql.starts_with("SELECT") && sql.contains(it))?;
+    Some((lock, "\n     (初めから WHERE に合わない行は、ロックされない)"))
 }
 
 /// 1 文の結果を、時系列に添える言葉にする。

@@ -20,16 +20,15 @@ pub(crate) const STUCK: &str =
     "SQL の文が終わらない。閉じていない引用符や、終わらないループがないかを確かめる。";
 
 /// よくある書き損じへの PostgreSQL のメッセージの一部と、直し方。最初に合うものを使う。
-const REMEDIES: [(&str, &str); 9] = [
+const REMEDIES: [(&str, &str); 10] = [
     (
         "near \":\"",
         ":token などは、その値を持つリクエストの見出しの下でだけ使える。つづりも確かめる。",
     ),
     ("near \"IF\"", "IF は関数の中でしか使えない。条件は WHERE に書く。"),
-    (
-        "syntax error",
-        "前の文の終わりの ; と、かっこやカンマを確かめる。期間は :ms * INTERVAL '1 ms' と書く。",
-    ),
+    // INTERVAL :ms と書くと、判定のリース期間がエラーの位置に出る。
+    ("near \"600000\"", "期間は :ms * INTERVAL '1 ms' と書く。"),
+    ("syntax error", "前の文の終わりの ; と、かっこやカンマを確かめる。"),
     ("type interval", "期間は :ms * INTERVAL '1 ms' と書く。"),
     ("time zone + integer", "期間は :ms * INTERVAL '1 ms' と書く。"),
     ("is ambiguous", "leases.token のように、テーブルの名前をつける。"),
