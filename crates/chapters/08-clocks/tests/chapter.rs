@@ -63,7 +63,7 @@ fn the_worker_renews_before_time_runs_out() {
     7   16              (空き)     (空き)  A: 解放
     8   16           |  B 期限 26  (空き)  B: 取得、トークン 2
     9   16           |  B 期限 26  B       B: 検品
-    結末: 在庫は 92 で、出荷も注文と合っている
+    結末: 16 秒に B が引き継ぎ、持ち主は重ならなかった
     ");
     pin_figure!(run.figure("renewed", "期限が足りなくなる前に延長する"));
     run.show();

@@ -152,7 +152,7 @@ fn books_that_match_leave_no_order_undone() {
     run.pause(A);
     run.order(B, 3);
     run.finish();
-    assert_eq!(ending(&run), "在庫は 94 で、出荷も注文と合っている");
+    assert_eq!(ending(&run), "在庫は 94 で、注文と合っている");
 }
 
 #[test]
@@ -188,7 +188,7 @@ fn an_order_that_was_rolled_back_is_applied_again() {
     9   10        |  A 期限 20  100   A: 登録 -> 在庫: 読取 100
     10  12        |  A 期限 20  97    A: 書込 97、トークン 2 -> 在庫: 受理
     11  12           (空き)     97    A: 解放
-    結末: 在庫は 97 で、出荷も注文と合っている
+    結末: 在庫は 97 で、注文と合っている
     ");
 }
 

@@ -148,11 +148,13 @@ impl Draft {
     /// 害のない実行の結末。安全だとは言わず、起きたことだけを述べる。
     fn plain_outcome(&self, trace: &Trace) -> String {
         // 帳簿、在庫、ロックの順に、述べられるものを探す。
-        // 説明なしで読む図では、描いていない出荷には触れない。
+        // 図にレーンのないものには触れない。
         if !self.view.is_plain
+            && self.pen.has_lane(STOCK)
             && let Some(&EventKind::Audited(stock)) = trace.events.last().map(|event| &event.what)
         {
-            return format!("在庫は {stock} で、出荷も注文と合っている");
+            let shipments = if self.pen.has_lane(WAREHOUSE) { "出荷も" } else { "" };
+            return format!("在庫は {stock} で、{shipments}注文と合っている");
         }
         if self.view.shows(Verb::Write) && self.written.is_some() {
             return self.stock_outcome();
