@@ -302,6 +302,10 @@ impl Writer<'_> {
                 paged_reference(target, &words)
             };
         }
+        // Web 版の部は最初の章のページで始まるが、本ではその前に扉がある。
+        if words.starts_with('第') && words.ends_with('部') {
+            return paged_reference(&anchor(&format!("part-{page}"), ""), &words);
+        }
         // 紙の 1 枚と紛れないように、リンクの文字の終わりの「ページ」は「節」にする。
         let words = words.strip_suffix("ページ").map_or(words.clone(), |it| format!("{it}節"));
         paged_reference(target, &words)

@@ -66,6 +66,7 @@ const LEASE: &[&str] = &[
         r#"<p><a href="lease_more.html#%E5%85%88">載る先</a>"#,
         r#"<a href="runs/a.html#b">載らない先</a><button>押す</button></p>"#,
     ),
+    r#"<p><a href="lease.html">第 I 部</a></p>"#,
     // 本に合わせて言い換える文と、問い、図、文献への参照。
     r##"<p>次のページで見る。<a href="#p">上の問い</a>
 <a href="lease_more.html">図 2.1-1</a>と<a href="lease_more.html">図 3-1</a>
@@ -266,6 +267,11 @@ fn on_paper_a_figure_takes_its_steps_along_if_both_fit_a_page() {
     let html = paper(&pdf::Folios::new());
     assert_holds(&html, &["短い手順</li></ol></figure>", "</figure>\n<ol><li>入らない手順"], &[]);
     assert_holds(&files()["book/lease.xhtml"], &["</figure>\n<ol><li>短い手順"], &[]);
+}
+
+#[test]
+fn a_link_to_a_part_opens_its_title_page() {
+    assert_holds(&files()["book/lease.xhtml"], &[r#"<a href="part-lease.xhtml#"#], &[]);
 }
 
 #[test]
