@@ -567,15 +567,14 @@
       this.steadily(() => this.note.replaceChildren(...words.filter(Boolean)));
     }
 
-    /** 局面 `view` を見せる。`isOwn` は、読者が自分で手を打って着いたことを表す。 */
-    show(view, isOwn) {
+    /** 局面 `view` を見せる。 */
+    show(view) {
       // 最短の手数は、設定が変われば変わる。
       if (view.restart !== this.view?.restart) this.par = null;
       this.view = view;
       this.steadily(() => {
         this.showSettings();
-        const isReplay = Boolean(view.breach) && !isOwn;
-        this.board.classList.toggle("level-replay", isReplay);
+        this.board.classList.toggle("level-broken", Boolean(view.breach));
         this.showScene();
         this.showMoves();
         this.showCount();
@@ -786,7 +785,7 @@
 
       // 最初の局面が届くまでは、開始のボタンを残しておく。
       if (!this.stage.element.isConnected) this.stage.mount(this.starter);
-      this.stage.show(view, isOwn);
+      this.stage.show(view);
       try {
         history.replaceState(VISITED, "", this.url);
       } catch {

@@ -50,9 +50,9 @@
     }
   }
 
-  /** 高さを限ったデモの縦の図を、今の手まで送る。左右に並んだ図は、手がずれないように一緒に送る。 */
+  /** 高さを限った縦の図を、今の手まで送る。左右に並んだ図は、手がずれないように一緒に送る。 */
   function followCursors(figure) {
-    const all = [...figure.querySelectorAll(".demo .tl-down")];
+    const all = [...figure.querySelectorAll(".tl-down")];
     const shown = all.filter(isShown);
     const topOf = (svg) => svg.parentElement.getBoundingClientRect().top;
     const cursorOf = (svg) => parseFloat(svg.style.getPropertyValue("--at"));
@@ -142,6 +142,11 @@
         radio.addEventListener("change", () => this.switchTo(side));
       }
       figure.addEventListener("keydown", (event) => this.onKey(event));
+      addEventListener("resize", () => {
+        if (this.panel.hidden) return;
+        this.fit();
+        followCursors(figure);
+      });
       this.makeControls();
       this.placeControls();
       this.addOpeners();
@@ -171,6 +176,8 @@
       this.toggle = button("pl-play", "再生", () => this.togglePlaying());
       this.slider = make("input", { type: "range", min: 0, autocomplete: "off" });
       this.slider.addEventListener("input", () => this.go(Number(this.slider.value)));
+      // つまんでいる間にページを動かすと、つまみが指から外れる。
+      this.slider.addEventListener("change", () => this.reveal());
       this.count = make("span", { className: "pl-count" });
     }
 
@@ -195,13 +202,13 @@
         // デモには状態の欄があるので、始まる前の値から見せる。
         this.play(this.isDemo ? 0 : 1);
         this.toggle.focus();
-        this.revealDemo();
+        this.reveal();
       });
       const open = button("pl-open", "1 手ずつ見る", () => {
         this.open();
         this.go(0);
         this.panel.querySelector(".pl-next").focus();
-        this.revealDemo();
+        this.reveal();
       });
       const close = button("pl-close", "全体を見る", () => {
         this.close();
@@ -212,10 +219,22 @@
       this.count.after(close);
     }
 
-    /** デモの図が画面の下へはみ出していれば、ボタンと一緒に見えるところまでページを送る。 */
-    revealDemo() {
-      const bottom = this.figure.querySelector(".pl-runs")?.getBoundingClientRect().bottom;
-      if (bottom > innerHeight) this.figure.scrollIntoView({ behavior: "instant" });
+    /** 図とボタンが一緒に見えるところまで、ページを送る。読者が押したときにだけ呼ぶ。 */
+    reveal() {
+      const drawing = this.figure.querySelector(".pl-runs, .tl-forms");
+      // 両方が画面に入らなければ、ボタンを優先する。
+      for (const part of [drawing, this.panel]) {
+        part.scrollIntoView({ block: "nearest", behavior: "instant" });
+      }
+    }
+
+    /** 縦の図を、操作の欄と一緒に画面に入る高さに限る。デモの高さは、player.css が決める。 */
+    fit() {
+      if (this.isDemo) return;
+      const frame = this.figure.querySelector(".tl-forms");
+      const bottomOf = (element) => element.getBoundingClientRect().bottom;
+      frame.classList.toggle("pl-window", isShown(frame.querySelector(".tl-down")));
+      frame.style.setProperty("--below", `${bottomOf(this.panel) - bottomOf(frame)}px`);
     }
 
     /** 操作の欄と、開くボタンのどちらか一方を見せる。 */
@@ -232,6 +251,7 @@
       this.setOpen(true);
       // 図の余白をクリックしたときにフォーカスが本文に移ると、←/→ でページがめくられてしまう。
       this.figure.tabIndex = -1;
+      this.fit();
       this.show();
     }
 
@@ -267,7 +287,9 @@
 
     /** 端を越えて動かそうとしたときは、何もしない。 */
     stepTo(step) {
-      if (this.clamp(step) !== this.step) this.go(step);
+      if (this.clamp(step) === this.step) return;
+      this.go(step);
+      this.reveal();
     }
 
     /** 同じ手のまま、筋書きを切り替える。結末を見ていたなら、切り替えた先でも結末を見せる。 */
@@ -278,7 +300,7 @@
         return;
       }
       this.go(this.step === this.last ? Infinity : this.step, side);
-      this.revealDemo();
+      this.reveal();
     }
 
     /** 手 `from` から、最後の手まで再生する。 */
@@ -299,6 +321,7 @@
       if (this.timer) this.pause();
       // 最後の手まで来ていれば、初めから再生する。
       else this.play(this.step < this.last ? this.step + 1 : 0);
+      this.reveal();
     }
 
     /** スペースで再生と停止を切り替え、矢印、Home、End で手を動かす。 */
@@ -432,7 +455,8 @@
     const figure = document.querySelector(link.hash);
     // data-at は「手」か「手:切り替え」なので、頭の数だけを読む。
     const step = parseInt(link.dataset.at);
-    link.hash += `:${link.dataset.at}`;
+    // link.hash に書くと href が絶対 URL になり、紙では外へのリンクとして刷られてしまう。
+    link.setAttribute("href", `${link.hash}:${link.dataset.at}`);
     link.title = `${figure.ariaLabel} の ${step} 手目`;
     link.addEventListener("click", (event) => {
       if (hasModifier(event)) return;

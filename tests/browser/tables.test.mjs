@@ -132,3 +132,15 @@ scenario(
     assert.equal(await page.locator("#dfn-lease").innerText(), "リース");
   },
 );
+
+scenario("積んだ表にも、最初の列の見出しが残る", screenOf(390), async (page) => {
+  await page.goto("comparison.html");
+  await page.locator(".told:has(td:nth-child(3)) thead th").first().hover({ timeout: 10_000 });
+});
+
+scenario("第 I 部のまとめの行列は、本文の幅に収まる", async (page) => {
+  await page.goto("read-modify-write_summary.html");
+  const table = await page.locator(".matrix table").boundingBox();
+  const text = await page.locator("main > p").last().boundingBox();
+  assert.ok(table.width <= text.width, `${table.width} px ある`);
+});

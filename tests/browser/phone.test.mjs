@@ -1,0 +1,51 @@
+// スマートフォンでも、押すものとその結果が一緒に見える。
+import assert from "node:assert/strict";
+import { levels } from "./lib/levels.mjs";
+import { assertAccessible, assertOnScreen, button, probe, rectOf, settle } from "./lib/page.mjs";
+import { attack, openLevel } from "./lib/playing.mjs";
+import { FRESH, sample, scenario, screenOf } from "./lib/scenario.mjs";
+import { chaptersWith } from "./lib/site.mjs";
+
+const pages = sample(chaptersWith('class="frames"'), ["fencing.html", "read-modify-write.html"]);
+const puzzles = levels.filter(({ home, role }) => role === "attack" && pages.includes(home));
+
+for (const screen of [screenOf(390, 664), screenOf(320, 568)]) {
+  const phone = { ...screen, hasTouch: true };
+  const { width } = screen.viewport;
+
+  scenario(`幅 ${width} で、図の今の手がボタンと一緒に見える`, phone, async (page) => {
+    const faults = [];
+    for (const name of pages) {
+      await page.goto(name);
+      faults.push(...(await probe(page, "stepping")));
+    }
+    assert.deepEqual(faults, []);
+  });
+
+  for (const level of puzzles) {
+    scenario(`幅 ${width} で ${level.id} をクリアすると、害の印が見える`, phone, async (page) => {
+      const box = await openLevel(page, level);
+      await attack(box, level);
+      await settle(page);
+      const frame = box.locator(".level-figure");
+      const badge = frame.locator(".tl-effect").last();
+      await assertOnScreen(box.locator(".level-verdict"));
+      await assertOnScreen(badge);
+      const names = await rectOf(frame.locator(".tl-names"));
+      assert.ok((await rectOf(badge)).top >= names.bottom, "印が図の枠の上に隠れている");
+    });
+  }
+}
+
+scenario("再生はページを動かさず、キーを押すと図に戻る", { ...FRESH, ...screenOf(320, 568) }, async (page) => {
+  await page.clock.install();
+  await page.goto("lease.html");
+  const figure = page.locator("#fig-lease-heartbeat");
+  await button(figure, "再生する").press("Enter");
+  await page.evaluate(() => scrollTo(0, 0));
+  await page.clock.runFor(30_000);
+  assert.equal(await page.evaluate(() => scrollY), 0);
+  await page.keyboard.press("ArrowLeft");
+  await assertOnScreen(figure.locator(".tl-down .tl-words > .pl-now"));
+  await assertAccessible(page, "#fig-lease-heartbeat");
+});
