@@ -1,6 +1,6 @@
 name: release
 
-# v7.0.0 のようなタグに、EPUB、PDF、lockcheck を添えたリリースを作る。
+# v8.0.0 のようなタグに、EPUB、PDF、lockcheck を添えたリリースを作る。
 on:
   push:
     tags: ["v[0-9]*"]

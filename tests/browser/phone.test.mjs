@@ -37,15 +37,19 @@ for (const screen of [screenOf(390, 664), screenOf(320, 568)]) {
   }
 }
 
-scenario("再生はページを動かさず、キーを押すと図に戻る", { ...FRESH, ...screenOf(320, 568) }, async (page) => {
-  await page.clock.install();
-  await page.goto("lease.html");
-  const figure = page.locator("#fig-lease-heartbeat");
-  await button(figure, "再生する").press("Enter");
-  await page.evaluate(() => scrollTo(0, 0));
-  await page.clock.runFor(30_000);
-  assert.equal(await page.evaluate(() => scrollY), 0);
-  await page.keyboard.press("ArrowLeft");
-  await assertOnScreen(figure.locator(".tl-down .tl-words > .pl-now"));
-  await assertAccessible(page, "#fig-lease-heartbeat");
-});
+scenario(
+  "再生はページを動かさず、キーを押すと図に戻る",
+  { ...FRESH, ...screenOf(320, 568) },
+  async (page) => {
+    await page.clock.install();
+    await page.goto("lease.html");
+    const figure = page.locator("#fig-lease-heartbeat");
+    await button(figure, "再生する").press("Enter");
+    await page.evaluate(() => scrollTo(0, 0));
+    await page.clock.runFor(30_000);
+    assert.equal(await page.evaluate(() => scrollY), 0);
+    await page.keyboard.press("ArrowLeft");
+    await assertOnScreen(figure.locator(".tl-down .tl-words > .pl-now"));
+    await assertAccessible(page, "#fig-lease-heartbeat");
+  },
+);

@@ -82,6 +82,11 @@ scenario(
 scenario("HTTP で配った本でも、本の中へのリンクにはアドレスを添えない", async (page) => {
   await page.emulateMedia({ media: "print" });
   await page.goto("lease.html");
-  const printed = await page.locator("main a").evaluateAll((links) => links.map((link) => getComputedStyle(link, "::after").content));
-  assert.deepEqual(printed.filter((text) => text.includes(new URL(page.url()).host)), []);
+  const printed = await page
+    .locator("main a")
+    .evaluateAll((links) => links.map((link) => getComputedStyle(link, "::after").content));
+  assert.deepEqual(
+    printed.filter((text) => text.includes(new URL(page.url()).host)),
+    [],
+  );
 });
