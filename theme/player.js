@@ -430,6 +430,7 @@
   function scrollToFigure(figure) {
     figure.focus({ preventScroll: true });
     figure.scrollIntoView({ behavior: "instant" });
+    players.get(figure.id).reveal();
   }
 
   /** アドレスが図の手を指していれば、その手を見せる。 */
@@ -461,14 +462,18 @@
     link.addEventListener("click", (event) => {
       if (hasModifier(event)) return;
       event.preventDefault();
-      // 図へ移るときは、「戻る」で読んでいた行へ帰れるようにする。
-      // moveTo は今の履歴を書き換えるので、その前に足す。
-      if (!isInView(figure, step)) history.pushState(VISITED, "", link.hash);
+      const reading = location.href;
       // 図が開いて高さが変わっても、読んでいる行は動かさない。
       const { top } = link.getBoundingClientRect();
       moveTo(link.hash);
       scrollBy({ top: link.getBoundingClientRect().top - top, behavior: "instant" });
-      if (!isInView(figure, step)) scrollToFigure(figure);
+      // 縦の図は枠の中で動くので、見えるかどうかは、動かしたあとでないと分からない。
+      if (isInView(figure, step)) return;
+      // 「戻る」で読んでいた行へ帰れるように、moveTo が書き換えた履歴を戻してから足す。
+      const destination = location.href;
+      history.replaceState(history.state, "", reading);
+      history.pushState(VISITED, "", destination);
+      scrollToFigure(figure);
     });
   }
 
