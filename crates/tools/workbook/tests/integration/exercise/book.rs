@@ -89,7 +89,7 @@ impl Book {
 
     /// [`SECOND`] の答えを、`body` を実行するだけの関数にする。
     pub(super) fn misbehave(&self, body: &str) {
-        self.answer(SECOND, &format!("fn usable(_: u64, _: u64) -> u64 {{ {body} }}"));
+        self.answer(SECOND, &format!("fn usable(_: i64, _: i64) -> i64 {{ {body} }}"));
     }
 
     /// この本で動かす `cargo run -- exercise`。
