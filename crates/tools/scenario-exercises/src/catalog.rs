@@ -5,7 +5,7 @@ use track::engine::CallName::{self, Acquire, Inspect, Read, Register, Write};
 use track::engine::{Action, Delivery};
 use track_chart::View;
 
-use crate::goal::{Goal, LOST_UPDATE, OVERLAP, SLOW_HANDOVER};
+use crate::goal::{Goal, LOST_UPDATE, OVERLAP, SLOW_HANDOVER, overlap_by_release};
 
 #[path = "../../../exercises/02-lease/added-expiry/program.rs"]
 mod added_expiry;
@@ -134,7 +134,7 @@ pub(crate) const EXERCISES: [Exercise; 9] = [
     Exercise {
         key: "ownership/process-id",
         wrong: read_modify_write::PROGRAM,
-        goal: OVERLAP,
+        goal: Goal { find: overlap_by_release, ..OVERLAP },
         weakness: "リースが切れたあとの検品は、持ち主をどう見分けても防げない。",
         names_each_process: true,
         solution: include_str!("../../../exercises/06-ownership/process-id/solution.txt"),

@@ -112,8 +112,17 @@ fn overlap(trace: &Trace) -> Evidence {
         }
         inspecting = Some((client, at + order.inspection));
     }
-    let mut evidence = averted(trace, &[Verb::Read, Verb::Release], "");
-    evidence.sentence.insert_str(0, "どの検品も、前の検品が終わってから始まった。");
+    Evidence {
+        event: None, sentence: "どの検品も、前の検品が終わってから始まった。".into()
+    }
+}
+
+/// [`overlap`] と同じものを探す。遅れた解放で重ねる演習では、その拒否が、重ならなかったわけになる。
+pub(crate) fn overlap_by_release(trace: &Trace) -> Evidence {
+    let mut evidence = overlap(trace);
+    if evidence.event.is_none() {
+        evidence.sentence += &averted(trace, &[Verb::Read, Verb::Release], "").sentence;
+    }
     evidence
 }
 

@@ -42,7 +42,9 @@ impl Exercise {
         };
         let name = self.goal.name;
         let evidence = (self.goal.find)(&trace);
-        let report = format!("同僚のプログラム\n{}", self.report(&trace, &evidence, written));
+        // 比べる相手のない演習には、章のプログラムをそのまま動かすものがある。
+        let heading = if self.is_mended { "同僚のプログラム\n" } else { "" };
+        let report = format!("{heading}{}", self.report(&trace, &evidence, written));
         if evidence.event.is_none() {
             let why = evidence.sentence;
             return Verdict::Failed(format!(

@@ -106,6 +106,21 @@ fn the_verdict_tells_the_goals_harm_and_what_averted_it() {
 }
 
 #[test]
+fn a_refused_release_is_a_reason_only_where_the_exercise_is_about_releases() {
+    let moves = "order A 3\nbefore A RELEASE\npause A\norder B 5\nafter B INSPECT\nresume A";
+    let tells = |name| screen(named(name), moves).concat().contains("RELEASE");
+    assert!(tells("process-id"));
+    assert!(!tells("unfenced-machine"));
+}
+
+#[test]
+fn the_chapters_own_program_is_not_called_the_colleagues() {
+    for exercise in ["slow-job", "unfenced-machine"].map(named) {
+        assert!(!screen(exercise, exercise.solution).concat().contains("同僚"));
+    }
+}
+
+#[test]
 fn a_paused_inspector_overlaps_in_the_chapters_program_too() {
     let moves = "order A 3; before A INSPECT; pause A; order B 5; after B INSPECT; resume A";
     assert_fails(named("process-id"), moves, "この章のプログラムでも検品の重なりが起きる。");
