@@ -90,3 +90,12 @@ scenario("HTTP で配った本でも、本の中へのリンクにはアドレ�
     [],
   );
 });
+
+scenario("ファイルの名前と解答の題は、そのあとでページを変えない", async (page) => {
+  await page.emulateMedia({ media: "print" });
+  await page.goto("fencing.html");
+  const breaks = await page
+    .locator("main :is(.file, summary)")
+    .evaluateAll((all) => all.map((it) => getComputedStyle(it).breakAfter));
+  assert.deepEqual(new Set(breaks), new Set(["avoid"]));
+});
