@@ -292,14 +292,14 @@
       this.reveal();
     }
 
-    /** 同じ手のまま、筋書きを切り替える。結末を見ていたなら、切り替えた先でも結末を見せる。 */
+    /** 同じ手のまま、筋書きを切り替える。閉じた図では、結末を見せる。 */
     switchTo(side) {
       if (this.panel.hidden) {
         this.side = side;
         this.showEnding();
         return;
       }
-      this.go(this.step === this.last ? Infinity : this.step, side);
+      this.go(this.step, side);
       this.reveal();
     }
 

@@ -147,8 +147,13 @@ scenario(
     await assertShown(demo, { 値: 97, lesson: off.lesson });
     assert.equal(await hashOf(page), `${DEMO}:7:off`);
 
-    // Shift+Tab で切り替えへ移り、→ で「有」を選ぶ。結末からは、結末へ移る。
+    // Shift+Tab で切り替えへ移り、→ で「有」を選ぶ。同じ手のままなので、同じ書き込みの拒否が見える。
     await pressKeys(page, "Shift+Tab", "ArrowRight");
+    await assertStep(demo, LAST_STEP, RETRIED);
+    await assertShown(demo, { 値: 95, 拒否数: 1 });
+
+    // ボタンへ移って End で結末まで進み、切り替えに戻る。
+    await pressKeys(page, "Tab", "End", "Shift+Tab");
     await assertShown(demo, {
       値: 92,
       正しい値: 92,
