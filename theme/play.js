@@ -569,8 +569,9 @@
 
     /** 局面 `view` を見せる。 */
     show(view) {
+      const hasSameSettings = view.restart === this.view?.restart;
       // 最短の手数は、設定が変われば変わる。
-      if (view.restart !== this.view?.restart) this.par = null;
+      if (!hasSameSettings) this.par = null;
       this.view = view;
       this.steadily(() => {
         this.showSettings();
@@ -579,6 +580,8 @@
         this.showMoves();
         this.showCount();
       });
+      // 手のボタンが画面の下に隠れると、見えている手しかないと思われる。
+      if (hasSameSettings && !view.breach) reveal(this.pad.columns);
     }
 
     /** 選んである設定と、その設定で探索する範囲を見せる。 */
@@ -669,10 +672,9 @@
         focusInPlace(chosen);
         return;
       }
-      if (board.getBoundingClientRect().bottom > innerHeight) {
-        if (narrowScreen.matches) reveal(isSandbox ? this.setup : board, "start");
-        else reveal(board);
-      }
+      // 手のボタンはあとから増えるので、狭い画面では、いま収まっていても盤面を上の端に寄せる。
+      if (narrowScreen.matches) reveal(isSandbox ? this.setup : board, "start");
+      else if (board.getBoundingClientRect().bottom > innerHeight) reveal(board, "end");
       this.restoreFocus();
     }
 

@@ -2,12 +2,17 @@
 import assert from "node:assert/strict";
 import { levels } from "./lib/levels.mjs";
 import { assertAccessible, assertOnScreen, button, probe, rectOf, settle } from "./lib/page.mjs";
-import { attack, openLevel } from "./lib/playing.mjs";
+import { attack, openLevel, waitForStep } from "./lib/playing.mjs";
 import { FRESH, sample, scenario, screenOf } from "./lib/scenario.mjs";
 import { chaptersWith } from "./lib/site.mjs";
 
 const pages = sample(chaptersWith('class="frames"'), ["fencing.html", "read-modify-write.html"]);
 const puzzles = levels.filter(({ home, role }) => role === "attack" && pages.includes(home));
+
+async function assertMovesShown(box) {
+  const { bottom } = await rectOf(box.locator(".level-columns"));
+  assert.ok(Math.floor(bottom) <= box.page().viewportSize().height, `下の端が ${bottom} にある`);
+}
 
 for (const screen of [screenOf(390, 664), screenOf(320, 568)]) {
   const phone = { ...screen, hasTouch: true };
@@ -22,6 +27,19 @@ for (const screen of [screenOf(390, 664), screenOf(320, 568)]) {
     assert.deepEqual(faults, []);
   });
 
+  scenario(`幅 ${width} で、文の中の値から図へ移っても、「戻る」で帰れる`, phone, async (page) => {
+    await page.goto("read-modify-write.html");
+    for (const link of await page.locator("main a.at:visible").all()) {
+      await link.evaluate((it) => it.scrollIntoView({ block: "end", behavior: "instant" }));
+      const { top } = await rectOf(link);
+      await link.tap();
+      await settle(page);
+      if (Math.abs((await rectOf(link)).top - top) > 2) await page.goBack();
+      await settle(page);
+      assert.ok(Math.abs((await rectOf(link)).top - top) <= 2, await link.innerText());
+    }
+  });
+
   for (const level of puzzles) {
     scenario(`幅 ${width} で ${level.id} をクリアすると、害の印が見える`, phone, async (page) => {
       const box = await openLevel(page, level);
@@ -33,8 +51,25 @@ for (const screen of [screenOf(390, 664), screenOf(320, 568)]) {
       await assertOnScreen(badge);
       const names = await rectOf(frame.locator(".tl-names"));
       assert.ok((await rectOf(badge)).top >= names.bottom, "印が図の枠の上に隠れている");
+
+      await button(box, "最初から").tap();
+      await waitForStep(box, 0);
+      await assertMovesShown(box);
     });
   }
+}
+
+for (const screen of [screenOf(390, 664), screenOf(664, 340), screenOf(1280, 640)]) {
+  const { width } = screen.viewport;
+
+  scenario(`幅 ${width} で、あとから増える手のボタンも画面に入る`, screen, async (page) => {
+    const level = levels.find(({ id }) => id === "stuck");
+    const box = await openLevel(page, level);
+    await attack(box, level, async (target) => {
+      await assertMovesShown(box);
+      await target.click();
+    });
+  });
 }
 
 scenario(
