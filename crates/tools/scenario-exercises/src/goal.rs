@@ -151,7 +151,7 @@ fn averted(trace: &Trace, verbs: &[Verb], otherwise: &str) -> Evidence {
 fn slow_handover(trace: &Trace) -> Evidence {
     let mut monitor = Monitor::new(trace.setup);
     let mut longest = 0;
-    let mut sentence = "持ち主が落ちていない。".to_owned();
+    let mut sentence = "ロックを持っている間には、誰も落ちていない。".to_owned();
     for (index, event) in trace.events.iter().enumerate() {
         let Event { at, client, .. } = *event;
         let lease = monitor.lease(at);

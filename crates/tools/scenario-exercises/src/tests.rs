@@ -140,7 +140,11 @@ fn stopping_at_a_call_that_the_chapters_worker_lacks_does_not_spare_it() {
 fn only_the_wait_after_the_holders_crash_is_a_handover() {
     let exercise = named("added-expiry");
     assert_fails(exercise, "order A 2; before A WRITE; crash A", "26 秒後に空いた。");
-    assert_fails(exercise, "order A 30; order B 1; wait 9; crash B", "持ち主が落ちていない。");
+    assert_fails(
+        exercise,
+        "order A 30; order B 1; wait 9; crash B",
+        "ロックを持っている間には、誰も落ちていない。",
+    );
 }
 
 #[test]
