@@ -121,11 +121,15 @@ fn harm(action: Action, predicted: Outcome, outcome: Outcome) -> &'static str {
     match (action, predicted, outcome) {
         (_, Unknown, _) => "を、まだ予想していない。",
         (_, Granted(_), Granted(_)) => "のトークンが、取得の成功した回数と合わない。",
-        (Tick(_), Expired | Nothing, _) => "で、期限を数え違えている。",
+        (Tick(_), Expired | Nothing, _) => {
+            "で、期限を数え違えている。最後の取得か延長から、ちょうど 10 たつと失効する。"
+        }
         (Tick(_), ..) => "は時刻が進むだけなので、結果は Expired か Nothing である。",
         (_, Expired | Nothing, _) => "はリクエストなので、結果は成功か、拒否(Refused)である。",
         (_, Refused, _) => "の予想どおりなら、正当なリクエストが通らず、処理が進まない。",
-        (Acquire(_), _, Refused) => "では、リースが残っている。その間は、持ち主も取得できない。",
+        (Acquire(_), _, Refused) => {
+            "では、リースが残っている。その間は、持ち主を含めて誰も取得できない。"
+        }
         (.., Refused) => "のクライアントは、リースが失効して、もう持ち主ではない。",
         _ => "は成功する。取得なら Granted、延長なら Renewed、解放なら Released と書く。",
     }
