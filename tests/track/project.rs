@@ -2,6 +2,7 @@
 
 mod diagnostics;
 mod folders;
+mod habits;
 mod keeping;
 mod pasting;
 mod variants;
@@ -516,7 +517,6 @@ fn code_that_escapes_the_judge_gets_a_sentence_that_names_the_cause() -> Result<
     let counter = "static N: std::sync::Mutex<u64> = std::sync::Mutex::new(0);
         let mut n = N.lock().unwrap(); *n += 1; self.last_token = *n;";
     for (file, before, after, sentence) in [
-        ("worker", "io.sleep(100).await", "std::thread::sleep(Default::default())", "io の sleep"),
         ("worker", "let value", "std::thread::spawn(|| ()); let value", "自分で作ったスレッド"),
         ("worker", "io.inspect().await", "io.inspect()", ".await か async を忘れ"),
         ("worker", "acquire(io, name).await", "acquire(io, name)", ".await か async を忘れ"),
@@ -662,12 +662,7 @@ fn another_language_gets_the_same_help_and_a_sentence_for_each_cause() -> Result
     // ストアが在庫を書く行を壊すと、判定は原因を告げる。
     project.mark_passed(2)?;
     let write = "self.stock = value";
-    for (broken, sentence) in [
-        ("self.stock =", "SyntaxError"),
-        ("time.monotonic()", "判定の時計とは合わない"),
-        // time.time を含むが、時計は読まない。とがめずに実行するので、import していないと分かる。
-        ("datetime.timedelta()", "NameError"),
-    ] {
+    for (broken, sentence) in [("self.stock =", "SyntaxError"), ("time.monotonic()", "NameError")] {
         project.solve(3)?;
         project.edit("src/store.py", write, broken)?;
         let printed = project.cargo("judge 3", FAILS)?;

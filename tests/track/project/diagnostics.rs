@@ -1,5 +1,6 @@
 //! 書き損じへの文と、不合格の実行の繰り返し。
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::process::Stdio;
@@ -42,6 +43,7 @@ fn every_slip_finds_its_text_in_the_solution() -> Result<()> {
 fn check_slips(project: &Project, language: &str, extension: &str) -> Result<()> {
     let slips: Vec<&str> = SLIPS.split("\n== ").filter(|it| it.starts_with(language)).collect();
     ensure!(slips.len() >= 10, "{language} の書き損じが足りない");
+    let mut misled = String::new();
     for slip in slips {
         let [_, step, stem, _] = slip.splitn(4, ' ').collect::<Vec<_>>()[..] else {
             bail!("{slip} を読めない");
@@ -54,15 +56,22 @@ fn check_slips(project: &Project, language: &str, extension: &str) -> Result<()>
         }
 
         let printed = project.cargo(&format!("judge {step}"), FAILS).context(slip)?;
-        ensure!(marked('!').all(|it| printed.contains(&it)), "{slip}\n{printed}");
-        ensure!(!marked('?').any(|it| printed.contains(&it)), "{slip}\n{printed}");
+        let is_said = marked('!').all(|it| printed.contains(&it));
+        let is_false = marked('?').any(|it| printed.contains(&it));
         let source = project.read(&file)?;
+        let mut guilty = BTreeSet::new();
         for code in marked('@') {
             let number = 1 + source.lines().position(|it| it.contains(&code)).context(slip)?;
-            let place = Regex::new(&format!(r"{stem}\.{extension}(:| の ){number}\b"))?;
-            ensure!(place.is_match(&printed), "{number} 行目を指していない: {slip}\n{printed}");
+            guilty.insert(format!("{stem}.{extension}:{number}"));
+        }
+        // 例外は、呼び出した側の行も並べる。それは、字下げしてある。
+        let place = Regex::new(&format!(r"(?m)^(?:src/)?(\w+\.{extension}:\d+)"))?;
+        let named = BTreeSet::from_iter(place.captures_iter(&printed).map(|it| it[1].to_owned()));
+        if !is_said || is_false || named != guilty {
+            misled += &format!("\n== {slip}\n{printed}");
         }
     }
+    ensure!(misled.is_empty(), "文か、指す行が違う。{misled}");
     Ok(())
 }
 

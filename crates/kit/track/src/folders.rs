@@ -64,6 +64,6 @@ pub fn command_in(folder: &Path, command: &str) -> String {
 }
 
 /// 空白や引用符を含んでいても、シェルが 1 語として読む形の `path`。
-fn quote(path: &Path) -> String {
+pub fn quote(path: &Path) -> String {
     format!("'{}'", path.display().to_string().replace('\'', r"'\''"))
 }

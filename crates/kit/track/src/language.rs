@@ -12,15 +12,19 @@ pub struct Language {
     marker: &'static str,
     /// ソースのファイルの拡張子
     pub extension: &'static str,
-    /// 行の残りをコメントにする記号
-    comment: &'static str,
+    /// コメントと文字列の、始まりと終わりの記号。先に書いたものを先に試す
+    quotes: &'static [(&'static str, &'static str)],
     /// 読者が書くファイルのあるディレクトリ
     pub source: &'static str,
     /// ソースをそのまま実行するコマンド。コンパイルする言語では空
     pub interpreter: &'static [&'static str],
     toolchain: Toolchain,
-    /// 判定の仮想の時計では動かないものの名前と、代わりに使うものを述べる文
-    unsupported: &'static [(&'static [&'static str], Alternative)],
+    /// 本物の時間で待つものの、よくある名前。判定が待ちに気づいたあとで、場所を探すのに使う
+    pub sleeps: &'static [&'static str],
+    /// 本物の時計を読むものの、よくある名前。不合格に添える助言を選ぶのに使う
+    pub clocks: &'static [&'static str],
+    /// スレッドを作る書き方。動かしても見つけられない言語でだけ、ソースから探す
+    pub threads: &'static [&'static str],
 }
 
 /// 言語の処理系。
@@ -33,49 +37,36 @@ struct Toolchain {
     oldest: [u32; 2],
 }
 
-/// 使えないものの、わけと代わりを述べる文。サーバーには `io` がないので、代わりが違う。
-#[derive(Debug, PartialEq)]
-struct Alternative {
-    in_worker: &'static str,
-    in_server: &'static str,
-}
-
-const REAL_SLEEP: Alternative = Alternative {
-    in_worker: "判定の時計は進まない。待つには、io の sleep を使う。",
-    in_server: "タイマーは動かない。リクエストが届いたときに、引数の now を期限と比べる。",
-};
-const OWN_THREAD: Alternative = Alternative {
-    in_worker: "判定は、自分で作ったスレッドを動かせない。延長も、同じ流れの中で行う。",
-    in_server: "スレッドは動かない。保存も、引数の now と期限の比較も、handle の中で行う。",
-};
-const REAL_CLOCK: Alternative = Alternative {
-    in_worker: "判定の時計とは合わない。時刻は、io の now で読む。",
-    in_server: "判定の時計とは合わない。時刻は、ロックサーバーに渡される引数の now を使う。",
-};
-const RANDOM: Alternative = Alternative {
-    in_worker: "判定が、同じ実行を繰り返せなくなる。\
-        重ならない名前は io の unique で、待ち時間の揺らぎは now から作る。",
-    in_server: "判定が、同じ実行を繰り返せなくなる。トークンは、カウンターから作る。",
-};
-const ASYNC: Alternative = Alternative {
-    in_worker: "io の操作は終わるまで戻らないので、async と await は使わない。",
-    in_server: "handle は応答をそのまま返すので、async と await は使わない。",
-};
+const LINE_COMMENT: (&str, &str) = ("//", "\n");
+const BLOCK_COMMENT: (&str, &str) = ("/*", "*/");
+const DOUBLE_QUOTES: (&str, &str) = ("\"", "\"");
+const SINGLE_QUOTES: (&str, &str) = ("'", "'");
+/// Go と TypeScript のコメントと文字列。
+const C_LIKE: &[(&str, &str)] =
+    &[LINE_COMMENT, BLOCK_COMMENT, DOUBLE_QUOTES, SINGLE_QUOTES, ("`", "`")];
 
 /// Rust だけは判定とリンクするなど扱いが違うので、ほかのモジュールも見分けられるようにする。
 pub const RUST: Language = Language {
     name: "Rust",
     marker: "Cargo.toml",
     extension: "rs",
-    comment: "//",
+    // `'` はライフタイムも始めるので、文字は、引用符や波かっこと見誤るものだけを挙げる。
+    quotes: &[
+        LINE_COMMENT,
+        BLOCK_COMMENT,
+        DOUBLE_QUOTES,
+        ("#\"", "\"#"),
+        ("'\"", "'"),
+        ("'\\\"", "'"),
+        ("'{", "'"),
+        ("'}", "'"),
+    ],
     source: "src",
     interpreter: &[],
     toolchain: Toolchain { name: "Rust", command: ["cargo", "--version"], oldest: [1, 89] },
-    unsupported: &[
-        (&["thread::sleep"], REAL_SLEEP),
-        (&["thread::spawn", "thread::scope"], OWN_THREAD),
-        (&["Instant::now", "SystemTime::now"], REAL_CLOCK),
-    ],
+    sleeps: &["thread::sleep"],
+    clocks: &["Instant::now", "SystemTime::now"],
+    threads: &["thread::spawn", "thread::scope", "thread::Builder"],
 };
 
 /// Go は、判定の前にビルドする。
@@ -83,56 +74,50 @@ pub const GO: Language = Language {
     name: "Go",
     marker: "go.mod",
     extension: "go",
-    comment: "//",
+    quotes: C_LIKE,
     source: ".",
     interpreter: &[],
     toolchain: Toolchain { name: "Go", command: ["go", "version"], oldest: [1, 22] },
-    unsupported: &[
-        // `time.NewTi` は、`NewTimer` と `NewTicker` の両方に当たる。
-        (&["time.Sleep", "time.After", "time.NewTi"], REAL_SLEEP),
-        // 字下げのタブに続く `go` 文を探す。
-        (&["\tgo "], OWN_THREAD),
-        (&["time.Now", "time.Since"], REAL_CLOCK),
-        // `math/rand` や `crypto/rand` の import を探す。
-        (&["/rand"], RANDOM),
-    ],
+    // `time.NewTi` は、`NewTimer` と `NewTicker` の両方に当たる。
+    sleeps: &["time.Sleep", "time.After", "time.Tick(", "time.NewTi"],
+    clocks: &["time.Now"],
+    // `go` は予約語なので、読者のつけた名前には当たらない。
+    threads: &["go "],
 };
 
 const PYTHON: Language = Language {
     name: "Python",
     marker: "pyproject.toml",
     extension: "py",
-    comment: "#",
+    quotes: &[("#", "\n"), ("\"\"\"", "\"\"\""), ("'''", "'''"), DOUBLE_QUOTES, SINGLE_QUOTES],
     source: "src",
     // キャッシュは秒の単位でしか保存を見分けないので、作らせない。
     interpreter: &["python3", "-B"],
     toolchain: Toolchain { name: "Python", command: ["python3", "--version"], oldest: [3, 10] },
-    unsupported: &[
-        (&["time.sleep"], REAL_SLEEP),
-        (&["async def"], ASYNC),
-        // `Thread` を継承したクラスは、基底クラスの名前か import で見つける。
-        (&["Thread(", "threading.Thread", "import Thread", "Timer(", "asyncio."], OWN_THREAD),
-        (
-            &["time.time", "time.monotonic", "time.perf_counter", "datetime.now", "from time "],
-            REAL_CLOCK,
-        ),
-        (&["import random", "from random ", "uuid", "secrets"], RANDOM),
+    sleeps: &["time.sleep", "time import sleep", "asyncio.sleep"],
+    clocks: &[
+        "time.time(",
+        "time.time_ns",
+        "time.monotonic",
+        "time.perf_counter",
+        "datetime.now",
+        "time import",
     ],
+    // スレッドの起動は、`track.py` が実行の中で見つける。
+    threads: &[],
 };
 
 const TYPESCRIPT: Language = Language {
     name: "TypeScript",
     marker: "package.json",
     extension: "ts",
-    comment: "//",
+    quotes: C_LIKE,
     source: "src",
     interpreter: &["node", "--no-warnings"],
     toolchain: Toolchain { name: "Node.js", command: ["node", "--version"], oldest: [22, 18] },
-    unsupported: &[
-        (&["setTimeout", "setInterval"], REAL_SLEEP),
-        (&["Date.now", "new Date", "performance.now", "hrtime"], REAL_CLOCK),
-        (&["Math.random", "randomUUID"], RANDOM),
-    ],
+    sleeps: &["setTimeout", "setInterval", "Atomics.wait"],
+    clocks: &["Date.now", "new Date", "performance.now", "hrtime"],
+    threads: &[],
 };
 
 impl Language {
@@ -163,31 +148,61 @@ impl Language {
         Some(format!("{program} が古い({})。{remedy}", printed.trim()))
     }
 
-    /// ソースの 1 行 `line` の、コメントより前。
-    pub fn code<'a>(&self, line: &'a str) -> &'a str {
-        line.split(self.comment).next().unwrap_or(line)
-    }
-
-    /// ソースの 1 行 `line` に使えないものがあれば、そう述べる文。
-    /// `is_server` は、ワーカーでなく、ロックサーバーかストアの行であることを表す。
-    pub fn objection(&self, line: &str, is_server: bool) -> Option<String> {
-        let code = self.code(line);
-        for (names, alternative) in self.unsupported {
-            if let Some(name) = names.iter().find(|name| mentions(code, name)) {
-                let remedy = if is_server { alternative.in_server } else { alternative.in_worker };
-                return Some(format!("{} がある。\n{remedy}", name.trim()));
-            }
+    /// `source` から、コメント、文字列、Rust のテストを除いた行。行の番号は変わらない。
+    /// コメントと文字列のあったところには、初めの 1 文字だけが残る。
+    pub fn code(&self, mut source: &str) -> Vec<String> {
+        let mut code = String::new();
+        while let Some(first) = source.chars().next() {
+            let Some((open, close)) = self.quotes.iter().find(|it| source.starts_with(it.0)) else {
+                code.push(first);
+                source = &source[first.len_utf8()..];
+                continue;
+            };
+            let (quoted, rest) = split_after(&source[open.len()..], close);
+            code.push(first);
+            code.extend(quoted.matches('\n'));
+            source = rest;
         }
-        None
+        without_tests(&code)
     }
 }
 
-/// `code` に `name` があるか。
-/// `datetime.timedelta` の `time.time` のような、語の途中からの一致は除く。
-fn mentions(code: &str, name: &str) -> bool {
-    // `/rand` のように記号で始まる名前は、語の直後にあってもよい。
-    if !name.starts_with(char::is_alphanumeric) {
-        return code.contains(name);
+/// `text` を、初めの `close` の直後で分ける。
+fn split_after<'a>(text: &'a str, close: &str) -> (&'a str, &'a str) {
+    // バックスラッシュでエスケープできるのは、引用符だけである。
+    let has_escapes = close.ends_with(['"', '\'']);
+    let mut characters = text.char_indices();
+    while let Some((at, character)) = characters.next() {
+        if text[at..].starts_with(close) {
+            return text.split_at(at + close.len());
+        }
+        if has_escapes && character == '\\' {
+            characters.next();
+        }
     }
-    code.match_indices(name).any(|(at, _)| !code[..at].ends_with(char::is_alphanumeric))
+    (text, "")
+}
+
+/// `code` の行。`#[cfg(test)]` か `#[test]` のついた項目は、空の行にする。
+fn without_tests(code: &str) -> Vec<String> {
+    let mut lines = Vec::new();
+    let mut is_test = false;
+    let mut depth = 0;
+    for line in code.lines() {
+        is_test |= line.contains("#[") && mentions(line, &["test"]) && !line.contains("not(");
+        lines.push(if is_test { String::new() } else { line.to_owned() });
+        if is_test {
+            depth += line.matches('{').count();
+            depth = depth.saturating_sub(line.matches('}').count());
+            is_test = depth > 0 || !line.contains([';', '}']);
+        }
+    }
+    lines
+}
+
+/// `code` に、`names` のどれかがあるか。
+/// `runtime.sleep` の `time.sleep` のような、語の途中からの一致は除く。
+pub fn mentions(code: &str, names: &[&str]) -> bool {
+    let mut found = names.iter().flat_map(|name| code.match_indices(name));
+    found.any(|(at, _)| !code[..at].ends_with(|it: char| it.is_alphanumeric() || it == '_'))
 }

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use anyhow::{Context as _, Result, bail, ensure};
-use track::folders::{BOOK_RECORD, command_in};
+use track::folders::{BOOK_RECORD, command_in, quote};
 use track::judge::{LAST_PROGRAM_STEP, STEPS};
 use track::language::{Language, RUST};
 use track::process::Backend;
@@ -60,20 +60,30 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Result<()> {
         _ => bail!(USAGE),
     };
     ensure!(!directory.is_empty() && !directory.starts_with('-'), USAGE);
-    // サブフォルダーから見た `../my-lock` は、本の隣でなく、本の中を指す。
-    ensure!(
-        current == root || Path::new(directory).is_absolute(),
-        "cargo track new は、本のフォルダーの直下で実行する。\n  {}",
-        command_in(root, &format!("cargo track new {directory} --lang {}", name.to_lowercase()))
-    );
     let is_named = |it: &&Language| it.name.eq_ignore_ascii_case(name) || it.extension == name;
     let language = Language::ALL.into_iter().find(is_named);
     let language = language.context(USAGE)?;
+    refuse_inside(root, &current.join(directory), language)?;
     create(root, directory.as_ref(), language)?;
     println!(
         "{directory} に、{} のプロジェクトを作った。\n\
          そこへ移って cargo judge を実行すると、最初に書くものが分かる。",
         language.name
+    );
+    Ok(())
+}
+
+/// `directory` が本 `root` の中なら、隣に作るコマンドを述べるエラーにする。
+/// 本の中では、`cargo clean` や `git clean` が、プロジェクトを消してしまう。
+fn refuse_inside(root: &Path, directory: &Path, language: &Language) -> Result<()> {
+    // まだない部分を除くと、`..` とシンボリックリンクの行き先が分かる。
+    let existing = directory.ancestors().find_map(|it| it.canonicalize().ok());
+    let beside = quote(&Path::new("..").join(directory.file_name().unwrap_or("my-lock".as_ref())));
+    let command = format!("cargo track new {beside} --lang {}", language.name.to_lowercase());
+    ensure!(
+        !existing.is_some_and(|it| it.starts_with(root)),
+        "本のフォルダーの中には作れない。次のコマンドで、本の隣に作る。\n  {}",
+        command_in(root, &command)
     );
     Ok(())
 }
@@ -273,6 +283,8 @@ fn install_judge(root: &Path, judge: &Path, language: &Language) -> Result<()> {
     for name in ["Cargo.toml", "src", "start"] {
         copy(&root.join(TRACK).join(name), &judge.join("track").join(name))?;
     }
+    // cargo fmt は、ワークスペースのすべてのクレートを書き換える。書き換わった判定は、ビルドし直しになる。
+    write(&judge.join("rustfmt.toml"), "disable_all_formatting = true\n")?;
     // Rust ではプロジェクトの全体が、ほかの言語では `judge` の中だけが、ワークスペースになる。
     if *language == RUST {
         return Ok(());

@@ -5,8 +5,8 @@
 pub enum Cause {
     /// 応答しない
     Silent,
-    /// 同じ入力に、違う出力を返した
-    Unrepeatable,
+    /// 空いているはずのロックを、貸さなかった
+    Expiry,
     /// リクエストや応答を、その言語で書けていないか、見分けられていない
     Spelling,
     /// 期限の求め方か、比べ方が違う
@@ -21,8 +21,8 @@ pub enum Cause {
 impl Cause {
     /// `Debug` で書いた名前を読む。
     pub(crate) fn named(name: &str) -> Cause {
-        use Cause::{Deadline, Silent, Spelling, StaleClock, Unrepeatable};
-        let all = [Silent, Unrepeatable, Spelling, Deadline, StaleClock];
+        use Cause::{Deadline, Expiry, Silent, Spelling, StaleClock};
+        let all = [Silent, Expiry, Spelling, Deadline, StaleClock];
         all.into_iter().find(|it| format!("{it:?}") == name).unwrap_or_default()
     }
 }
@@ -34,12 +34,10 @@ pub struct Failure {
     pub cause: Cause,
     /// 読者に見せる文
     pub sentence: String,
-    /// プロトコルにない行を送ってきたのなら、その行
-    pub line: Option<String>,
 }
 
 impl From<String> for Failure {
     fn from(sentence: String) -> Failure {
-        Failure { cause: Cause::Other, sentence, line: None }
+        Failure { cause: Cause::Other, sentence }
     }
 }

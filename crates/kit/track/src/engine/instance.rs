@@ -50,6 +50,18 @@ pub enum Output {
     Failed(Failure),
 }
 
+impl Output {
+    /// 繰り返しても同じでなければならないところを、読者に見せる形にする。
+    pub(crate) fn gist(&self) -> String {
+        match self {
+            Output::Reply { reply, .. } => reply.to_string(),
+            Output::Call(call) => call.to_string(),
+            Output::Done => "注文の終わり".to_owned(),
+            Output::Failed(_) => "エラー".to_owned(),
+        }
+    }
+}
+
 /// 動かすプログラム。同じプロセスの中の [`Program`] でも、別のプロセスでも、
 /// エンジンからは同じに見える。
 pub trait Subject {

@@ -3,11 +3,12 @@
 //! 読者の型はコピーも比較もできないが、同じ入力の列には同じ出力を返す。
 //! そこで、入力の列を木にして共有し、読者のコードは、初めて現れた列に対してだけ実行する。
 
+use std::fmt::Display;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::admin::ADMIN;
-use super::cause::{Cause, Failure};
+use super::cause::Failure;
 use super::event::{Client, Loss, Restart};
 use super::fingerprint;
 use super::instance::{Input, Instance, Output, Subject};
@@ -231,10 +232,7 @@ impl<'a> InstanceCache<'a> {
         let history = instance_state.history();
         let mut instance = self.spawn(&history[0].input)?;
         for node in history {
-            let output = instance.feed(&node.input);
-            if !is_repeated(&node.output, &output) {
-                return Err(unrepeatable(node.input.recipient()));
-            }
+            check_repeated(&node.input, &node.output, &instance.feed(&node.input))?;
         }
         Ok(instance)
     }
@@ -260,21 +258,29 @@ impl<'a> InstanceCache<'a> {
     }
 }
 
-/// 同じ入力への 2 回の出力が、同じか。
+/// 同じ `input` への 2 回の出力が、同じであることを確かめる。
 ///
 /// ディスクの中身は比べない。`HashSet` を書き出す正しいストアでは、実行のたびに順序が変わる。
-pub(crate) fn is_repeated(before: &Output, now: &Output) -> bool {
+pub(crate) fn check_repeated(input: &Input, before: &Output, now: &Output) -> Result<(), Failure> {
     match (before, now) {
-        (Output::Reply { reply: before, .. }, Output::Reply { reply: now, .. }) => before == now,
-        _ => before == now,
+        _ if before == now => Ok(()),
+        (Output::Reply { reply, .. }, Output::Reply { reply: again, .. }) if reply == again => {
+            Ok(())
+        }
+        (_, Output::Failed(failure)) => Err(failure.clone()),
+        _ => Err(unrepeatable(input.recipient(), before.gist(), now.gist())),
     }
 }
 
-/// 同じ入力に違う出力を返した `who` について、原因と直し方を述べる。
-pub(crate) fn unrepeatable(who: &str) -> Failure {
-    let sentence = format!(
-        "{who}が、同じ入力に対して前と違う動きをした。\
-         グローバル変数、本物の時計、乱数は使わず、状態は引数と自分のフィールドだけから決める。"
-    );
-    Failure { cause: Cause::Unrepeatable, ..sentence.into() }
+/// 同じ入力に、前は `before` を、今度は `now` を返した `who` について、原因と直し方を述べる。
+/// どの行のせいかは実行から分からないので、違った値そのものを手がかりにする。
+pub(crate) fn unrepeatable(who: &str, before: impl Display, now: String) -> Failure {
+    format!(
+        "{who}が、同じ入力に対して前と違う動きをした。\n  前: {before}\n  今: {now}\n\
+         この違いを生む値を探す。乱数、本物の時計、プロセス ID は使えない。\n\
+         グローバル変数やクラスの変数は、起動し直しても残るので、状態はフィールドに置く。\n\
+         時刻は引数か io の now から、重ならない名前は io の unique から得る。\n\
+         待ち時間を揺らすなら、ワーカーの名前をシードにした乱数を、注文ごとに作る。"
+    )
+    .into()
 }

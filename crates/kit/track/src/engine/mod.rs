@@ -45,7 +45,7 @@ pub use fault::{Fault, Target};
 pub use finding::{Defence, Finding, Harm, Properties, Property, seconds};
 pub use instance::{Input, Instance, Output, Signal, Subject};
 pub use instance_cache::InstanceCache;
-pub(crate) use instance_cache::{is_repeated, unrepeatable};
+pub(crate) use instance_cache::{check_repeated, unrepeatable};
 pub use monitor::{Lease, Monitor};
 pub use run::{Checkpoint, Run};
 pub use script::{Action, CallName, ImpossibleMove, Script};

@@ -1,7 +1,8 @@
 //! ステップの判定と、`cargo explore`。
 
 use std::cell::Cell;
-use std::fmt;
+use std::time::Duration;
+use std::{fmt, thread};
 
 use crate::engine::Subject;
 use crate::judge::explore::long_run;
@@ -15,6 +16,8 @@ use crate::judge::verdict::{Judged, Verdict};
 const MOST_RUNS: usize = 150_000;
 /// ランダムな実行の数。
 const WALKS: usize = 400;
+/// 2001 年の Unix 時間(秒)。初めからこれより大きいトークンは、時計から作ったものかもしれない。
+const UNIX_TIME: u64 = 1_000_000_000;
 
 /// 合格した判定が試したこと。表示すると、それを述べる文になる。
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -80,6 +83,10 @@ impl Step {
         let mut coverage = Coverage::default();
         if self.mends_accident {
             let trace = self.accident(subject, Pace::Virtual).trace;
+            // 秒の単位の時計から作ったトークンは、秒が替わるのを待たないと、同じ値を繰り返せてしまう。
+            if trace.monitor().last_token() > Some(UNIX_TIME) {
+                thread::sleep(Duration::from_secs(1));
+            }
             let mut verdict = self.judge(trace);
             // 通った実行も繰り返してみる。決定的でないプログラムでは、このあとの探索に意味がない。
             verdict.confirm(subject);

@@ -1,6 +1,6 @@
 //! 1 回の実行を、サーバーの仕様と、成り立つべき性質に照らす。
 
-use std::fmt;
+use std::{fmt, iter};
 
 use crate::api::io::{Call, Verb};
 use crate::api::protocol::{Reply, Request, Role};
@@ -148,9 +148,16 @@ impl Verdict {
             _ => self.trace.replay(subject),
         };
         // 元の記録は、不合格が決まったところで切ってあることがあるので、そこまでを比べる。
-        if !replayed.events.starts_with(&self.trace.events) {
-            self.harm = Some(Harm::Failed(unrepeatable("プログラム")));
-        }
+        let again = replayed.events.iter().map(Some).chain(iter::repeat(None));
+        let mut pairs = self.trace.events.iter().zip(again);
+        let Some((before, now)) = pairs.find(|(before, now)| Some(*before) != *now) else { return };
+        self.harm = Some(Harm::Failed(match now.map(|it| &it.what) {
+            Some(EventKind::Failed(failure)) => failure.clone(),
+            _ => unrepeatable("プログラム", before, now.map(Event::to_string).unwrap_or_default()),
+        }));
+        // 繰り返せない実行の 1 行を指しても、原因には届かない。
+        self.flaw = None;
+        self.flaw_cause = Cause::Other;
     }
 
     /// ✓ か ✗ で始まる、結末の 1 行。仕様から外れただけなら、矢印の文で足りるので `None`。
@@ -242,8 +249,11 @@ pub(super) fn server_flaw(trace: &Trace, rules: &'static [Rule]) -> Option<Flaw>
             let misread = stock_read(event).filter(is_impossible);
             let write = misread.and_then(|stock| blame::lying_write(&trace.events[..index], stock));
             let blame = write.unwrap_or((index, sentence));
-            let is_unhandled = event.exchange().is_some_and(|it| it.reply == Some(Reply::Error));
-            let cause = if is_unhandled { Cause::Spelling } else { Cause::Other };
+            let cause = match event.exchange().map(|it| (it.call.verb(), it.reply)) {
+                Some((_, Some(Reply::Error))) => Cause::Spelling,
+                Some((Verb::Acquire, Some(Reply::Busy { .. } | Reply::Refused))) => Cause::Expiry,
+                _ => Cause::Other,
+            };
             return Some(Flaw { blame, exposed: index, is_server: true, cause });
         }
     }

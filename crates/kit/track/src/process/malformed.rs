@@ -38,7 +38,7 @@ pub(super) fn describe(who: &str, line: &str) -> Failure {
     };
     // 長い行は、先頭の 100 文字だけを引く。
     let sentence = format!("{who}が、プロトコルにない行 `{line:.100}` を送ってきた。{reason}");
-    Failure { cause, sentence, line: Some(line.to_owned()) }
+    Failure { cause, sentence }
 }
 
 /// `line` の、初めに誤っているフィールドを述べる文。
@@ -65,7 +65,9 @@ fn complaint(kind: &str, field: &str, word: &str) -> Option<&'static str> {
         if word.is_empty() {
             return Some("が空である。");
         }
-        return word.parse::<Name>().is_err().then_some("は、32 バイトまでである。");
+        let too_long =
+            "は、32 バイトまでである。重ならない名前は、UUID でなく io の unique で作る。";
+        return word.parse::<Name>().is_err().then_some(too_long);
     }
     if word.parse::<u64>().is_ok() {
         return None;

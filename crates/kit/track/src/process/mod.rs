@@ -20,6 +20,6 @@ pub use backend::{Backend, find_command};
 pub use child::lines_of;
 pub(crate) use host::{announce, host};
 pub(crate) use remote::Attached;
-pub use shared_process::SharedProcess;
+pub use shared_process::{MAY_SLEEP, SharedProcess};
 pub use wire::{TIMEOUT, ask};
 pub(crate) use wire::{encode_input, parse_input, read_line};

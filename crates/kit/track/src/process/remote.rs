@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::child::Process;
 use super::malformed;
-use super::watchdog::{LEAST_WAIT, POLL, Watchdog, allowance};
+use super::watchdog::{LEAST_WAIT, POLL, Watchdog, allowance, turn_of};
 use super::wire::{KILL, encode_input, parse_output, read_line};
 use crate::engine::{Cause, Failure, Input, Instance, Output, Signal, Subject};
 
@@ -94,6 +94,8 @@ pub(super) struct Connection {
     socket: BufReader<WatchedSocket>,
     /// 次に応答を待つときに、まとめて書く行
     unwritten: String,
+    /// 本物の時間で待つプログラムのために、ふつうより長く待つ時間
+    pub(super) patience: Duration,
 }
 
 impl Connection {
@@ -108,7 +110,11 @@ impl Connection {
         };
         let socket = open().map_err(|error| format!("プログラムに接続できない({error})。"))?;
         let socket = WatchedSocket { socket, allowance: Duration::ZERO };
-        Ok(Connection { socket: BufReader::new(socket), unwritten: String::new() })
+        Ok(Connection {
+            socket: BufReader::new(socket),
+            unwritten: String::new(),
+            patience: Duration::ZERO,
+        })
     }
 
     /// `input` をためておく。送るのは、次に [`Connection::receive`] で出力を待つときである。
@@ -123,11 +129,11 @@ impl Connection {
 
     /// ためてある行を送り、`input` への出力を待つ。
     pub(super) fn receive(&mut self, input: &Input) -> Result<Output, Failure> {
-        self.socket.get_mut().allowance = allowance(input);
+        self.socket.get_mut().allowance = allowance(input) + self.patience;
         let who = input.recipient();
         let mut operations = Vec::new();
         loop {
-            let line = self.next_line().map_err(|error| silence(who, &error))?;
+            let line = turn_of(input, || self.next_line()).map_err(|error| silence(who, &error))?;
             match parse_output(input, &line, &mut operations) {
                 Ok(Some(output)) => return Ok(output),
                 // ディスクの操作の行だった。出力は、そのあとに届く。
@@ -173,9 +179,7 @@ fn is_timeout(error: &io::Error) -> bool {
 fn silence(who: &str, error: &io::Error) -> Failure {
     if is_timeout(error) {
         let seconds = LEAST_WAIT.as_secs();
-        let sentence = format!(
-            "{who}が、{seconds} 秒待っても応答しない。終わらないループがないかを確かめる。"
-        );
+        let sentence = format!("{who}が、{seconds} 秒待っても応答しない。");
         return Failure { cause: Cause::Silent, ..sentence.into() };
     }
     format!("{who}が、途中で接続を閉じた。異常終了したのなら、プログラムのエラーが上にある。")

@@ -6,20 +6,26 @@
 //! [`Subject::with_prediction`] の間は、予想できる出力(`predictor.rs`)も、覚えていたものと同じように扱う。
 
 use std::cell::{Cell, OnceCell, RefCell};
+use std::env;
 use std::net::SocketAddr;
 use std::rc::Rc;
+use std::time::{Duration, Instant};
 
 use super::child::Process;
 use super::predictor::Predictor;
 use super::remote::{Connection, launch};
-use crate::engine::{
-    Failure, Input, Instance, Output, Subject, fingerprint, is_repeated, unrepeatable,
-};
+use crate::engine::{Failure, Input, Instance, Output, Subject, check_repeated, fingerprint};
 
 /// 覚えておく出力の数。超えたら忘れる。ステップどうしは同じ列を多く含むので、9 つの分が収まる数にする。
 const MOST_KNOWN: usize = 900_000;
 /// 続けて送る入力の数。応答を読まずに送りすぎると、互いのバッファがあふれて止まる。
 const BATCH: usize = 200;
+/// ソースに本物の待ちがあることを、判定に伝える環境変数。応答しないとみなすまでが、長くなる。
+pub const MAY_SLEEP: &str = "MY_LOCK_MAY_SLEEP";
+/// そのプログラムが、1 回に待ちそうな時間。この本のリース期間である。
+const LEASE: Duration = Duration::from_secs(10);
+/// 予想の外れた判定を終わらせる文。その判定は捨てるので、読者には見えない。
+const MISSED: &str = "予想が外れたので、判定をやり直す。";
 
 /// 判定にかける、別のプロセスのプログラム。
 pub struct SharedProcess {
@@ -51,6 +57,8 @@ struct Host {
     idle: RefCell<Vec<Connection>>,
     /// 入力の列のフィンガープリントと、最後の入力への出力
     known: RefCell<fingerprint::Map<Output>>,
+    /// 1 つの入力への応答に、いままででいちばん長くかかった時間
+    slowest: Cell<Duration>,
 }
 
 impl Host {
@@ -86,9 +94,8 @@ impl Host {
             for input in batch {
                 key = extend(key, input);
                 let output = connection.receive(input)?;
-                let before = self.remember(key, output.clone());
-                if before.is_some_and(|before| !is_repeated(&before, &output)) {
-                    return Err(unrepeatable(input.recipient()));
+                if let Some(before) = self.remember(key, output.clone()) {
+                    check_repeated(input, &before, &output)?;
                 }
             }
         }
@@ -115,7 +122,14 @@ impl SharedProcess {
             return Ok(host.clone());
         }
         let (_process, address) = launch(&self.command)?;
-        let host = Host { _process, address, idle: RefCell::default(), known: RefCell::default() };
+        let slowest = Cell::new(env::var_os(MAY_SLEEP).map_or(Duration::ZERO, |_| LEASE));
+        let host = Host {
+            _process,
+            address,
+            idle: RefCell::default(),
+            known: RefCell::default(),
+            slowest,
+        };
         let host = Rc::new(host);
         self.host.replace(Some(host.clone()));
         Ok(host)
@@ -186,13 +200,6 @@ struct Unsent {
     is_guess: bool,
 }
 
-impl Unsent {
-    /// 本物の出力 `actual` と、食い違わないか。予想は、ディスクの操作まで同じでなければならない。
-    fn agrees(&self, actual: &Output) -> bool {
-        if self.is_guess { self.output == *actual } else { is_repeated(&self.output, actual) }
-    }
-}
-
 impl HostedInstance {
     /// `input` への出力。覚えているか予想できれば、入力は、あとで追いつかせるために控える。
     fn answer(&mut self, input: &Input) -> Output {
@@ -219,7 +226,9 @@ impl HostedInstance {
     fn execute(&mut self, input: &Input) -> Result<Output, Failure> {
         let mut connection = self.catch_up()?;
         connection.enqueue(input);
+        let started = Instant::now();
         let output = connection.receive(input)?;
+        self.host.slowest.update(|it| it.max(started.elapsed()).min(LEASE));
         self.connection = Some(connection);
         Ok(output)
     }
@@ -241,13 +250,20 @@ impl HostedInstance {
             for earlier in batch {
                 connection.enqueue(&earlier.input);
             }
+            // プログラムは、まとめて答えてよい。本物の時間で待つプログラムは、待ちの合計の間、黙る。
+            connection.patience = self.host.slowest.get() * batch.len() as u32;
             // 覚えている出力と違えば、同じ入力には同じ出力が返るという前提が崩れている。
             for earlier in batch {
-                if !earlier.agrees(&connection.receive(&earlier.input)?) {
-                    return Err(unrepeatable(earlier.input.recipient()));
+                let output = connection.receive(&earlier.input)?;
+                check_repeated(&earlier.input, &earlier.output, &output)?;
+                // 予想は、ディスクの操作まで同じでなければならない。
+                if earlier.is_guess && earlier.output != output {
+                    return Err(MISSED.to_owned().into());
                 }
             }
         }
+        // 続く 1 つの入力では、間隔を倍にしながら待つプログラムも、打ち切らない。
+        connection.patience = self.host.slowest.get() * 3;
         Ok(connection)
     }
 
@@ -260,7 +276,7 @@ impl HostedInstance {
 impl Instance for HostedInstance {
     fn feed(&mut self, input: &Input) -> Output {
         if self.guessing.get() == Prediction::Missed {
-            return Output::Failed("予想が外れたので、判定をやり直す。".to_owned().into());
+            return Output::Failed(MISSED.to_owned().into());
         }
         self.key = extend(self.key, input);
         let output = self.answer(input);

@@ -4,7 +4,11 @@
 //! そこで、しばらく待ったあとは、待つ側も CPU を使い続け、自分が実際に動けた時間を数える。
 //! OS は、動き続ける 2 つのスレッドに同じだけの CPU を配るので、相手もそれだけは動けている。
 //! 相手の CPU 時間を測らないのは、標準ライブラリではできず、デッドロックも見逃すからである。
+//!
+//! 応答はするが、そのたびに本物の時間で待つプログラムには、[`watch_turns`] が気づく。
 
+use std::sync::atomic::{AtomicU8, Ordering};
+use std::thread;
 use std::time::{Duration, Instant};
 
 use crate::engine::Input;
@@ -65,4 +69,43 @@ fn spin() -> Duration {
         last = now;
     }
     running
+}
+
+/// 判定がいま応答を待っている相手。[`NOBODY`]、[`SERVER`]、[`WORKER`] のどれかである。
+static TURN: AtomicU8 = AtomicU8::new(NOBODY);
+const NOBODY: u8 = 0;
+const SERVER: u8 = 1;
+const WORKER: u8 = 2;
+/// [`TURN`] を調べる間隔。
+const SAMPLING: Duration = Duration::from_millis(25);
+/// 同じ相手を待ち続けているとみなす点数。待っていれば 1 点なので、5 秒に当たる。
+const MOST_POINTS: u32 = 200;
+/// 待っていなかったときに引く点数。9 割を超えて待っていなければ、点数は増えない。
+const PENALTY: u32 = 9;
+
+/// `input` への応答を、`wait` で待つ。
+pub(crate) fn turn_of<T>(input: &Input, wait: impl FnOnce() -> T) -> T {
+    let is_worker = matches!(input, Input::Start { .. } | Input::Answer(_));
+    TURN.store(if is_worker { WORKER } else { SERVER }, Ordering::Relaxed);
+    let output = wait();
+    TURN.store(NOBODY, Ordering::Relaxed);
+    output
+}
+
+/// ワーカーかサーバーの片方が、判定の時間のほとんどを占め続けたら、ワーカーかどうかを `notify` に渡す。
+///
+/// 見るのは時間の長さでなく、割合である。混んだマシンでは判定もサーバーも同じだけ遅れ、
+/// Ctrl-Z ではこのスレッドも止まるので、どちらも割合を変えない。
+pub(crate) fn watch_turns(notify: fn(bool)) {
+    for who in [SERVER, WORKER] {
+        thread::spawn(move || {
+            let mut points = 0;
+            while points < MOST_POINTS {
+                thread::sleep(SAMPLING);
+                let is_waiting = TURN.load(Ordering::Relaxed) == who;
+                points = if is_waiting { points + 1 } else { points.saturating_sub(PENALTY) };
+            }
+            notify(who == WORKER);
+        });
+    }
 }

@@ -20,7 +20,7 @@ use std::rc::Rc;
 use crate::api::io::Call;
 use crate::api::protocol::Ms;
 use crate::engine::{
-    Delivery, Event, EventKind, Failure, Input, Instance, Move, Output, Run, Subject, seconds,
+    Delivery, Event, EventKind, Input, Instance, Move, Output, Run, Subject, seconds,
 };
 use crate::judge::Verdict;
 use crate::process::{Attached, encode_input, parse_input};
@@ -74,7 +74,7 @@ pub(crate) fn record(subject: &dyn Subject, verdict: &Verdict) -> String {
         }
         text.extend(after.iter().map(|fed| feed_line(worker, fed)));
     }
-    text.extend(verdict.ending().map(|ending| format!("say {ending}\n")));
+    text.extend(verdict.ending().map(|ending| format!("say {}\n", ending.replace('\n', "\nsay "))));
     text
 }
 
@@ -83,7 +83,7 @@ fn feed_line(worker: &str, (input, output): &RecordedCall) -> String {
     let is_server = matches!(input, Input::Boot { .. } | Input::Request { .. });
     let recipient = if is_server { input.recipient() } else { worker };
     let input = encode_input(input).replace('\n', ";");
-    format!("feed {recipient}\t{input}\t{}\n", gist(output))
+    format!("feed {recipient}\t{input}\t{}\n", output.gist())
 }
 
 /// `index` 番目の出来事 `event` の行と、それを指す矢印の行。
@@ -103,16 +103,6 @@ fn event_lines(verdict: &Verdict, index: usize, event: &Event) -> String {
         }
     }
     lines
-}
-
-/// `output` のうち、繰り返しても同じでなければならないところ。
-fn gist(output: &Output) -> String {
-    match output {
-        Output::Reply { reply, .. } => reply.to_string(),
-        Output::Call(call) => call.to_string(),
-        Output::Done => "注文の終わり".to_owned(),
-        Output::Failed(_) => "エラー".to_owned(),
-    }
 }
 
 /// 入力と出力を控えながら、`inner` を動かす。
@@ -173,7 +163,7 @@ fn repeat(subject: &dyn Subject) -> Result<(), String> {
         }
         let output = running.get_mut(recipient).ok_or(missing)?.feed(&input);
         remark_on(&output);
-        let now = gist(&output);
+        let now = output.gist();
         if now != before {
             return Err(format!(
                 "ここで、{recipient}の動きが「{before}」から「{now}」に変わった。\
@@ -187,7 +177,6 @@ fn repeat(subject: &dyn Subject) -> Result<(), String> {
 /// `output` に、時系列からは分からないことがあれば知らせる。
 fn remark_on(output: &Output) {
     match output {
-        Output::Failed(Failure { line: Some(line), .. }) => tell("malformed", line),
         Output::Failed(_) => tell("broke", ""),
         Output::Call(Call::Sleep(duration @ LONG_SLEEP..)) => {
             let duration = seconds(*duration);

@@ -13,26 +13,29 @@
 //! - `doing 文`: 次の `doing` までが長引いたら、読者に見せる
 //! - `timeline 行`、`ending 行`、`cause 原因`: 不合格の報告。読者のコードの出力が続いても、押し出されない
 //! - `forget`: ここまでの読者のコードの出力を捨てる
+//! - `waiting 真偽`: 読者のコードの応答を待ってばかりいる。真ならワーカー、偽ならサーバーである
+//! - `notice 文`: 判定の長引くわけ。途中の結果を見せないコマンドも、これは見せる
 //! - `alive 時間`: まだ動いている。次の知らせは、ふつうよりそのミリ秒だけ遅れうる
 
 use std::cell::Cell;
 use std::collections::VecDeque;
 use std::process::{Command, ExitCode};
 use std::rc::Rc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
 use std::{fs, io};
 
 use crate::api::protocol::Request;
-use crate::engine::{Cause, Input, Instance, Output, Signal, Subject};
+use crate::engine::{Cause, Input, Instance, Operation, Output, Signal, Subject};
 use crate::judge::exam::{cost, shortage};
 use crate::judge::{Coverage, Explored, LAST_PROGRAM_STEP, STEPS, Verdict, explore};
 use crate::process::lines_of;
-use crate::process::watchdog::{POLL, Watchdog, allowance};
+use crate::process::watchdog::{POLL, Watchdog, allowance, turn_of, watch_turns};
 use crate::runtime::call_site::MARK;
 use crate::runtime::replay::{self, FAILED_RUN, tell};
-use crate::terminal::ProgressLine;
+use crate::terminal::{ProgressLine, say};
 
 /// 子プロセスに渡す、最初の引数。
 pub const CHILD: &str = "--judge";
@@ -47,11 +50,19 @@ const EXPLORE_TIME_LIMIT: Duration = Duration::from_secs(55);
 const HEARTBEAT: Duration = Duration::from_millis(200);
 /// 親が読むより先に、ためておく行の数。出力し続ける読者のコードに、メモリを使い切らせない。
 const BACKLOG: usize = 1_024;
+/// 1 回の応答で記録する数がこれを超えたら、状態の全体を書いているとみなす。
+const LARGE_WRITE: usize = 300;
+/// それがこの回数になったら、知らせる。ときどき記録をまとめるだけのサーバーは、ここまで届かない。
+const LARGE_WRITES: usize = 100;
 
 /// 子プロセスの側。`words` が `--judge steps 1 2` のような判定の指示でなければ、`None` を返す。
 pub fn serve(subject: &dyn Subject, words: &[&str]) -> Option<ExitCode> {
     // どの判定の間も、親に `alive` を知らせ続ける。
     let subject = &WithHeartbeat { inner: subject, last: Rc::new(Cell::new(Instant::now())) };
+    // 繰り返す実行は短く、デバッガーで止められもするので、見張らない。
+    if matches!(words, [CHILD, command, ..] if *command != "replay") {
+        watch_turns(|is_worker| tell("waiting", &is_worker.to_string()));
+    }
     let result = match *words {
         [CHILD, "steps", ref numbers @ ..] => check_steps(subject, numbers),
         [CHILD, "explore", bound] => explore_up_to(subject, bound.parse().ok()?),
@@ -153,7 +164,11 @@ impl Instance for WithHeartbeat<Box<dyn Instance>> {
             self.last.set(Instant::now());
             tell("alive", &allowance.as_millis().to_string());
         }
-        self.inner.feed(input)
+        let output = turn_of(input, || self.inner.feed(input));
+        if let Output::Reply { operations, .. } = &output {
+            notice_large_writes(input.recipient(), operations);
+        }
+        output
     }
 
     fn signal(&mut self, signal: Signal) {
@@ -162,6 +177,24 @@ impl Instance for WithHeartbeat<Box<dyn Instance>> {
 
     fn stall(&mut self, request: Request) {
         self.inner.stall(request);
+    }
+}
+
+/// `server` が大きい記録を書き続けていたら、1 回だけ知らせる。`operations` は、1 回の応答の分である。
+fn notice_large_writes(server: &str, operations: &[Operation]) {
+    static COUNT: AtomicUsize = AtomicUsize::new(1);
+    let lengths = operations.iter().map(|operation| match operation {
+        Operation::Append(record) => record.len(),
+        Operation::Sync => 0,
+    });
+    let numbers: usize = lengths.sum();
+    if numbers > LARGE_WRITE && COUNT.fetch_add(1, Ordering::Relaxed) == LARGE_WRITES {
+        let sentence = format!(
+            "△ {server}の記録が大きく、1 回の応答で {numbers} 個の数を書いている。\
+             毎回すべての状態を書くと、起動のたびに読む量が増え、判定が何分も延びる。\
+             合否は変わらないが、変わった分だけを追記し、起動時にすべての記録から集め直せば速くなる。"
+        );
+        tell("notice", &sentence);
     }
 }
 
@@ -225,6 +258,11 @@ pub enum ProgressEvent<'a> {
     Line(&'a str),
     /// このステップに通った
     Passed(usize),
+    /// 判定の時間のほとんどが、読者のコードの中で過ぎている
+    Waiting {
+        /// ワーカーの中か。そうでなければ、サーバーの中である
+        is_worker: bool,
+    },
 }
 
 /// 途中の知らせの受け手。
@@ -338,6 +376,8 @@ impl Log {
                 }
             }
             Some(("say", text)) => listener(ProgressEvent::Line(text)),
+            Some(("notice", text)) => say(text),
+            Some(("waiting", who)) => listener(ProgressEvent::Waiting { is_worker: who == "true" }),
             Some(("passed", _)) => listener(ProgressEvent::Passed(self.step)),
             Some(("timeline", text)) => self.printed.timeline += &format!("{text}\n"),
             Some(("ending", text)) => self.printed.ending += &format!("{text}\n"),

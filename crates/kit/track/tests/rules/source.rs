@@ -1,58 +1,49 @@
-//! 判定の仮想の時計では動かないものを、読者のソースから見つける規則。
+//! 読者のソースから、コメント、文字列、テストを除く規則。
 
 use std::path::Path;
 
-use track::language::Language;
+use track::language::{Language, mentions};
 
-/// `template` のひな型の言語で、ワーカーの `line` をとがめる文。テストは、クレートの直下で動く。
-fn objection(template: &str, line: &str) -> Option<String> {
-    Language::of(Path::new(template)).unwrap().objection(line, false)
+/// `name` のひな型の言語。テストは、クレートの直下で動く。
+fn language(name: &str) -> &'static Language {
+    Language::of(&Path::new("languages").join(name).join("project")).unwrap()
 }
 
-const RUST: &str = "languages/rust/project";
-const GO: &str = "languages/go/project";
-const PYTHON: &str = "languages/python/project";
-const TYPESCRIPT: &str = "languages/typescript/project";
-
-#[test]
-fn real_sleeps_threads_clocks_and_randomness_get_a_remedy() {
-    for (template, line, remedy) in [
-        (RUST, "std::thread::sleep(pause);", "io の sleep"),
-        (RUST, "thread::spawn(renew);", "スレッド"),
-        (RUST, "let now = Instant::now();", "io の now"),
-        (GO, "time.Sleep(pause)", "io の sleep"),
-        (GO, "\tgo renew()", "スレッド"),
-        (GO, "now := time.Now()", "io の now"),
-        (GO, "import \"math/rand\"", "io の unique"),
-        (PYTHON, "time.sleep(1)", "io の sleep"),
-        (PYTHON, "Thread(target=renew)", "スレッド"),
-        (PYTHON, "now = time.monotonic()", "io の now"),
-        (PYTHON, "import random", "io の unique"),
-        (TYPESCRIPT, "setTimeout(retry, 100);", "io の sleep"),
-        (TYPESCRIPT, "const now = Date.now();", "io の now"),
-        (TYPESCRIPT, "const jitter = Math.random();", "io の unique"),
-    ] {
-        assert!(objection(template, line).is_some_and(|it| it.contains(remedy)), "{line}");
-    }
+/// `name` の言語の `source` で、スレッドを作るか本物の時間で待つ行の番号。
+fn found(name: &str, source: &str) -> Vec<usize> {
+    let language = language(name);
+    let names = [language.threads, language.sleeps].concat();
+    let lines = (1..).zip(language.code(source));
+    lines.filter(|(_, line)| mentions(line, &names)).map(|(number, _)| number).collect()
 }
 
 #[test]
-fn comments_and_longer_words_are_left_alone() {
-    assert_eq!(objection(RUST, "io.sleep(100).await; // thread::sleep は使えない"), None);
-    assert_eq!(objection(PYTHON, "pause = datetime.timedelta()"), None);
+fn a_word_counts_only_in_code() {
+    let go = "/* go on,\n go on */ s := `\ngo away\\` // go ahead\nlet_go (\"\\\" go \", '\"')\ngo renew()";
+    assert_eq!(found("go", go), [5]);
+    let python = "'''\ntime.sleep\n''' # time.sleep\nruntime.sleep(\"it's\")\ntime.sleep(1)";
+    assert_eq!(found("python", python), [5]);
+    let typescript =
+        "log(`\nsetTimeout`, 'http://setTimeout'); setTimeout(retry, 100);\n// setTimeout";
+    assert_eq!(found("typescript", typescript), [2]);
+    let rust = "fn f<'a>(_: &'a str) { ('\"', r#\"\" thread::spawn\"#); }\nthread::spawn(renew);";
+    assert_eq!(found("rust", rust), [2]);
 }
 
 #[test]
-fn a_server_is_not_sent_to_the_workers_io() {
-    for (template, line, remedy) in [
-        (TYPESCRIPT, "setTimeout(expire, ttl);", "now を期限と比べる"),
-        (GO, "time.AfterFunc(ttl, expire)", "now を期限と比べる"),
-        (PYTHON, "Timer(ttl, expire)", "now と期限の比較"),
-        (PYTHON, "async def handle(self):", "応答をそのまま返す"),
-        (RUST, "let now = Instant::now();", "引数の now"),
-        (TYPESCRIPT, "const token = Math.random();", "カウンター"),
-    ] {
-        let sentence = Language::of(Path::new(template)).unwrap().objection(line, true).unwrap();
-        assert!(sentence.contains(remedy) && !sentence.contains("io の"), "{sentence}");
-    }
+fn tests_in_a_rust_file_are_left_out_and_the_code_after_them_is_not() {
+    let source = "#[cfg(test)]
+        mod tests {
+            const BRACE: char = '}';
+            fn helper() { thread::spawn(f); }
+        }
+        #[cfg(test)]
+        use std::thread::spawn;
+        #[test]
+        fn alone() {
+            thread::sleep(pause);
+        }
+        #[cfg(not(test))]
+        fn renew() { thread::spawn(f); }";
+    assert_eq!(found("rust", source), [13]);
 }

@@ -1,8 +1,12 @@
 //! 解答に追いつく。読者のファイルはできるだけ残し、替えるものは先に attic へコピーする。
 
+#[cfg(unix)]
+use std::os::unix::fs::symlink;
+#[cfg(windows)]
+use std::os::windows::fs::symlink_dir as symlink;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{fs, io};
+use std::{env, fs, io};
 
 use track::judge::{LAST_PROGRAM_STEP, STEPS};
 use track::terminal::{ProgressLine, has_color, remedy, say};
@@ -11,6 +15,8 @@ use crate::project::{Project, Result, SOLUTIONS};
 use crate::sources::FILES;
 use crate::{cache, next_action, server_steps};
 
+/// 解答との組み合わせを試す、プロジェクトのコピー。途中で止められても、読者のファイルは変わらない。
+const TRIAL: &str = ".judge/trial";
 /// 替えるファイルの組。[`FILES`] のすべての部分集合で、少ない順に試す。
 const CHOICES: [&[&str]; 8] = [
     &[],
@@ -46,11 +52,8 @@ fn replace_script(project: &Project, step: usize) -> Result<()> {
         report_nothing(step);
         return Ok(());
     }
-    let attic = back_up(&files)?;
-    overwrite(file, &solution(step, file)).inspect_err(|_| point_to_originals(&attic))?;
-    cache::complete(&step.to_string())?;
-    report(step, &files, &attic);
-    Ok(())
+    replace(step, &files)?;
+    Ok(cache::complete(&step.to_string())?)
 }
 
 /// ステップ `step` に通るまで、ロックサーバー、ストア、ワーカーを解答に替える。
@@ -64,76 +67,115 @@ fn replace_program(project: &Project, step: usize) -> Result<()> {
         return Err(sentence.into());
     }
 
-    let attic = back_up(&paths(project, &FILES))?;
-    // エラーでも読者のファイルを元に戻すので、ここでは `?` で抜けない。
-    let choice = find_choice(project, step, &attic);
-    if let Ok(Some(replaced)) = choice {
-        cache::advance(step)?;
-        cache::set_failing(None)?;
-        if replaced.is_empty() {
-            // 何も替えていないので、コピーは残さない。
-            fs::remove_dir_all(attic)?;
-            report_nothing(step);
-        } else {
-            report(step, &paths(project, replaced), &attic);
-        }
-        return Ok(());
+    let root = env::current_dir()?;
+    let choice = find_choice(project, step, &root);
+    env::set_current_dir(root)?;
+    // 消せなくても、次に試すときに消す。
+    let _ = fs::remove_dir_all(TRIAL);
+
+    match choice? {
+        [] => report_nothing(step),
+        stems => replace(step, &paths(project, stems))?,
     }
+    cache::advance(step)?;
+    Ok(cache::set_failing(None)?)
+}
 
-    // どれも替えない組を入れて、読者のファイルを元に戻す。
-    install(project, step, &attic, &[]).inspect_err(|_| point_to_originals(&attic))?;
-    fs::remove_dir_all(attic)?;
-
-    // 通らなかったわけを知らせる。探す途中のエラーがあれば、それを先にする。
-    choice?;
-    Err("3 つとも解答にしても通らないので、元に戻した。main など、ほかのファイルの変更を戻す。"
+/// 解答に替えればステップ `step` に通る、いちばん小さい組。プロジェクト `root` の [`TRIAL`] へ移って試す。
+fn find_choice(project: &Project, step: usize, root: &Path) -> Result<&'static [&'static str]> {
+    let notice = ProgressLine::new("どのファイルを解答に替えるかを調べている。");
+    let mut obstacle = String::new();
+    for (tried, replaced) in CHOICES.into_iter().enumerate() {
+        notice.advance(100 * tried / CHOICES.len());
+        enter_trial(project, root)?;
+        for file in paths(project, replaced) {
+            overwrite(&file, &solution(step, &file))?;
+        }
+        if paths(project, &FILES).iter().any(|file| is_outdated(step, file)) {
+            continue;
+        }
+        let Some(found) = find_obstacle(project, step)? else { return Ok(replaced) };
+        obstacle = found;
+    }
+    let main = project.sources.file("main");
+    let template = solution(0, main.as_ref());
+    let remedy = if is_solution(0, main.as_ref()) {
+        "上に名前の出た自分のファイルを attic へ移してから、やり直す。".to_owned()
+    } else {
+        format!(
+            "{main} が、ひな型と違う。これと、上に名前の出た自分のファイルを attic へ移し、\
+             {} を {main} にコピーしてから、やり直す。",
+            template.display()
+        )
+    };
+    Err(format!("{obstacle}\n\n3 つとも解答にしても通らないので、何も替えなかった。\n{remedy}")
         .into())
 }
 
-/// 解答に替えればステップ `step` に通る、いちばん小さい組。見つかれば、替えたままにする。
-fn find_choice(
-    project: &Project,
-    step: usize,
-    attic: &Path,
-) -> Result<Option<&'static [&'static str]>> {
-    let files = paths(project, &FILES);
-    let notice = ProgressLine::new("どのファイルを解答に替えるかを調べている。");
-    for (tried, replaced) in CHOICES.into_iter().enumerate() {
-        notice.advance(100 * tried / CHOICES.len());
-        install(project, step, attic, replaced)?;
-        if files.iter().any(|file| is_outdated(step, file)) || !builds(project)? {
-            continue;
-        }
-        // 解答だけの組が通ることは、本のテストが確かめてある。
-        if files.iter().all(|file| is_solution(step, file)) {
-            return Ok(Some(replaced));
-        }
-        // 組ごとの途中の結果は、読者に見せない。
-        let failure = project.judge(step, step, &|_| {})?;
-        if failure.is_none() {
-            return Ok(Some(replaced));
-        }
-    }
-    Ok(None)
-}
-
-/// ビルドできるか。読者のファイルと解答は、組み合わせるとビルドできないことがある。
-fn builds(project: &Project) -> Result<bool> {
-    match project.compile() {
+/// いまのファイルがステップ `step` に通らないなら、そのわけ。
+fn find_obstacle(project: &Project, step: usize) -> Result<Option<String>> {
+    match project.compile().map_err(|error| error.to_string()) {
         // OS のエラーは、ファイルを替えても直らない。
-        Err(error) if remedy(&error.to_string()).is_some() => Err(error),
-        compiled => Ok(compiled.is_ok()),
+        Err(message) if remedy(&message).is_some() => return Err(message.into()),
+        Err(message) => return Ok(Some(message)),
+        Ok(_) => {}
     }
+    // 解答だけのプログラムが通ることは、本のテストが確かめてある。
+    let files = project.sources.code_files();
+    if files.iter().all(|file| is_solution(step, file)) {
+        return Ok(None);
+    }
+    // 組ごとの途中の結果は、読者に見せない。
+    let Some(failure) = project.judge(step, step, &|_| {})? else { return Ok(None) };
+    let others = files.iter().filter(|file| !is_solution(step, file));
+    let names = Vec::from_iter(others.map(|file| file.display().to_string())).join("、");
+    Ok(Some(format!("{names} を含むプログラムが、ステップ {} に通らない。", failure.step)))
 }
 
-/// `replaced` をステップ `step` の解答に、ほかを `attic` の元のファイルにする。
-fn install(project: &Project, step: usize, attic: &Path, replaced: &[&str]) -> Result<()> {
-    for stem in FILES {
-        let file = PathBuf::from(project.sources.file(stem));
-        let is_replaced = replaced.contains(&stem);
-        let source = if is_replaced { solution(step, &file) } else { same_name_in(attic, &file) };
-        overwrite(&file, &source)?;
+/// プロジェクト `root` から [`TRIAL`] を作り直して、そこへ移る。
+/// 書き換えうるのは、ソースのディレクトリの直下だけなので、ほかのディレクトリはリンクで済ませる。
+fn enter_trial(project: &Project, root: &Path) -> io::Result<()> {
+    env::set_current_dir(root)?;
+    // 初めは、まだない。
+    let _ = fs::remove_dir_all(TRIAL);
+    mirror(root, TRIAL.as_ref(), &root.join(&project.sources.directory))?;
+    env::set_current_dir(TRIAL)
+}
+
+/// `from` の中身を、`to` にコピーする。`source` の外のディレクトリは、リンクにする。
+fn mirror(from: &Path, to: &Path, source: &Path) -> io::Result<()> {
+    fs::create_dir_all(to)?;
+    for entry in fs::read_dir(from)? {
+        let path = entry?.path();
+        let copy = same_name_in(to, &path);
+        // Go では、ソースのディレクトリがプロジェクトの直下である。
+        if path.is_dir() && path.starts_with(source) && !source.join(".judge").exists() {
+            mirror(&path, &copy, source)?;
+        } else if path.is_file() {
+            overwrite(&copy, &path)?;
+        } else {
+            symlink(path, copy)?;
+        }
     }
+    Ok(())
+}
+
+/// `files` を、attic にコピーしてから、ステップ `step` の解答に替える。
+fn replace(step: usize, files: &[PathBuf]) -> Result<()> {
+    let attic = back_up(files)?;
+    let originals = format!("元のファイルは {} にある。", attic.display());
+    for file in files {
+        overwrite(file, &solution(step, file)).inspect_err(|_| say(&originals))?;
+    }
+    let mut names = Vec::new();
+    for file in files {
+        show_difference(&same_name_in(&attic, file), file);
+        names.push(file.file_name().unwrap_or_default().to_string_lossy());
+    }
+    say(&format!(
+        "\n{} を解答に替えて、ステップ {step} を済ませた。\n{originals}",
+        names.join("、")
+    ));
     Ok(())
 }
 
@@ -155,7 +197,7 @@ fn same_name_in(directory: &Path, file: &Path) -> PathBuf {
 /// ステップ `step` までで、`file` を最後に書き換えた解答。
 fn solution(step: usize, file: &Path) -> PathBuf {
     let paths = (0..=step).map(|it| same_name_in(format!("{SOLUTIONS}/{it}").as_ref(), file));
-    // ステップ 0 はひな型で、3 つのファイルがそろっているので、必ず見つかる。
+    // 読者の足したファイルには解答がないので、どのファイルとも違う空のパスを返す。
     paths.rev().find(|path| path.exists()).unwrap_or_default()
 }
 
@@ -174,45 +216,37 @@ fn back_up(files: &[PathBuf]) -> Result<PathBuf> {
     let mut names = (1..).map(|number| PathBuf::from(format!("attic/{number}")));
     // 番号には終わりがないので、必ず見つかる。
     let attic = names.find(|path| !path.exists()).unwrap_or_default();
-    copy_into(&attic, files)?;
+    let existing = files.iter().filter(|file| file.exists());
+    create(&attic, existing.map(|file| Ok((same_name_in("".as_ref(), file), fs::read(file)?))))?;
+    if Path::new("go.mod").exists() {
+        // 別のモジュールにしておかないと、go test ./... が、欠けたプログラムをビルドしようとする。
+        fs::write("attic/go.mod", "module attic\n")?;
+    }
     Ok(attic)
 }
 
-/// まだない `directory` を作り、`files` をコピーする。
-/// 欠けたコピーは本物と見分けられないので、失敗したら `directory` ごと消す。
-pub(crate) fn copy_into(directory: &Path, files: &[PathBuf]) -> io::Result<()> {
-    fs::create_dir_all(directory)?;
-    let copied = files.iter().try_for_each(|file| {
-        // 読者が消したファイルは、空のファイルとして扱う。
-        let text = if file.exists() { fs::read(file)? } else { Vec::new() };
-        fs::write(same_name_in(directory, file), text)
-    });
-    if copied.is_err() {
-        // 伝えるのは元の失敗なので、片づけの失敗は捨てる。
-        let _ = fs::remove_dir_all(directory);
+/// まだない `directory` を作り、`files` の名前と中身のファイルを置く。
+/// 欠けたコピーは本物と見分けられないので、そろえてから名前をつける。
+pub(crate) fn create(
+    directory: &Path,
+    files: impl Iterator<Item = io::Result<(PathBuf, Vec<u8>)>>,
+) -> io::Result<()> {
+    // 途中で止められた前回の残りがあれば、捨てる。
+    let _ = fs::remove_dir_all(TRIAL);
+    fs::create_dir(TRIAL)?;
+    for file in files {
+        let (name, bytes) = file?;
+        let path = Path::new(TRIAL).join(name);
+        fs::create_dir_all(path.with_file_name(""))?;
+        fs::write(path, bytes)?;
     }
-    copied
+    fs::create_dir_all(directory)?;
+    fs::rename(TRIAL, directory)
 }
 
 /// ステップ `step` では、何も替えなかったことを知らせる。
 fn report_nothing(step: usize) {
     say(&format!("ステップ {step} には、もう通っている。何も替えなかった。"));
-}
-
-/// 替えたファイル `replaced` を、`attic` の元のファイルとの差分とともに見せる。
-fn report(step: usize, replaced: &[PathBuf], attic: &Path) {
-    let mut names = Vec::new();
-    for file in replaced {
-        show_difference(&same_name_in(attic, file), file);
-        names.push(file.file_name().unwrap_or_default().to_string_lossy());
-    }
-    say(&format!("\n{} を解答に替えて、ステップ {step} を済ませた。", names.join("、")));
-    point_to_originals(attic);
-}
-
-/// 元のファイルが `attic` にあることを知らせる。
-fn point_to_originals(attic: &Path) {
-    say(&format!("元のファイルは {} にある。", attic.display()));
 }
 
 /// ステップ `step` の解答が書き換えるファイル。
@@ -231,6 +265,7 @@ pub(crate) fn show_change(project: &Project, step: usize) {
 
 /// `old` から `new` への差分を、git で見せる。
 fn show_difference(old: &Path, new: &Path) {
+    let old = if old.exists() { old } else { "/dev/null".as_ref() };
     let mut diff = Command::new("git");
     let color = if has_color() { "--color" } else { "--no-color" };
     diff.args(["--no-pager", "diff", "--no-index", color]).arg(old).arg(new);

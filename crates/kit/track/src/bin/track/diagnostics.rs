@@ -1,72 +1,87 @@
 //! 言語の書き損じの、場所と直し方。不合格に添えるだけで、合否は変えない。
+//!
+//! ソースの行を指すのは、実行がその行を知らせたときと、正しいコードにはない書き方のときだけである。
+//! 正しい行を指すくらいなら、どの行も指さない。
 
 use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
 
-use track::Role;
 use track::engine::Cause;
+use track::language::mentions;
 use track::terminal::ProgressLine;
 
-use crate::failure_report::ReplayNotes;
-use crate::sources::{FILES, Sources};
+use crate::sources::{Place, Sources};
 
-/// リクエストと応答の種類。
-const KINDS: &str =
-    "ACQUIRE RENEW RELEASE READ WRITE REGISTER APPLY GRANTED BUSY OK REFUSED VALUE STALE ERROR";
 /// ソースの拡張子と、その言語でのリクエストと応答の書き方。
 const SPELLING: [(&str, &str); 3] = [
     (
         "go",
         "リクエストと応答は、switch r := x.(type) の case track.Granted: か、x == track.OK で見分ける。\
-         switch の中の break は、for を抜けない。",
+         届くのは値なので、型に * をつけると一致しない。switch の中の break は、for を抜けない。",
     ),
     (
         "py",
         "リクエストと応答は、Ok() のようにかっこをつけて作り、\
-         case Granted(token, left): か isinstance で見分ける。handle は、応答を return する。",
+         case Granted(token, left): か isinstance で見分ける。\
+         == Ok や is Ok() では、見分けられない。handle は、応答を return する。",
     ),
     (
         "ts",
-        "リクエストと応答は、{ kind: \"OK\" } のようなオブジェクトで、x?.kind === \"OK\" で見分ける。",
+        "リクエストと応答は、文字列ではなく { kind: \"OK\" } のようなオブジェクトで、\
+         x?.kind === \"OK\" で見分ける。",
     ),
 ];
 const NO_RECORDS: &str = "disk の記録は、初めて起動したときには 1 件もない。";
+const NO_AWAIT: &str = ".await か async を忘れていないか。io の操作には .await をつける。\
+    それを使う関数は async fn にして、呼ぶ側にも .await をつける。";
+const NO_SELF: &str = "定義が残っているかを確かめる。属性かメソッドなら、self. をつける。";
+const REAL_TIME: &str =
+    "本物の時計やタイマーは、判定の時計と合わないので、ログのほかには使えない。";
+const USE_NOW: &str = "期限に使う時刻は、io の now で読む。";
+const WORKER_WAITS: &str =
+    "ワーカーは、io の sleep で待つ。リトライのライブラリにも、待つ関数として渡す。";
+const SERVER_WAITS: &str =
+    "サーバーは待たずに応答する。時間がたったことは、次のリクエストの now で分かる。";
 
-/// ソースの拡張子、処理系のエラーの一部、そのどれかがあれば添える文。
+/// ソースの拡張子、報告に含まれる文字列、そのすべてがあれば添える文。
 const ADVICE: &[(&str, &[&str], &str)] = &[
-    (
-        "rs",
-        &["Future", "future", "`async`"],
-        ".await か async を忘れていないか。io の操作には .await をつける。\
-         それを使う関数は async fn にして、呼ぶ側にも .await をつける。",
-    ),
+    ("rs", &["Future"], NO_AWAIT),
+    ("rs", &["found future"], NO_AWAIT),
+    ("rs", &["`async`"], NO_AWAIT),
     (
         "go",
-        &["interface conversion"],
+        &["interface conversion", "track.Reply is"],
         "応答は、BUSY や nil(タイムアウト)のこともある。r, ok := x.(track.Granted) の形で確かめる。",
     ),
-    ("go", &["out of range"], NO_RECORDS),
-    ("py", &["IndexError"], NO_RECORDS),
-    ("ts", &["undefined is not iterable"], NO_RECORDS),
-    ("go", &["nil map"], "map は、newLock や newStore の中で make しておく。"),
+    ("go", &["out of range [-1]", "ecords"], NO_RECORDS),
+    ("py", &["IndexError: ", "records"], NO_RECORDS),
+    ("ts", &["undefined is not iterable", "records"], NO_RECORDS),
+    ("go", &["entry in nil map"], "map は、使う前に make しておく。"),
     (
         "py",
-        &["'NoneType' object"],
-        "None でないことを、先に確かめる。io.ask は、タイムアウトすると None を返す。",
+        &["'NoneType' object", "タイムアウトする)"],
+        "io.ask は、タイムアウトすると None を返す。None でないことを、先に確かめる。",
     ),
-    (
-        "py",
-        &["NameError", "UnboundLocalError"],
-        "定義が残っているかを確かめる。属性かメソッドなら、self. をつける。",
-    ),
+    ("py", &["NameError: "], NO_SELF),
+    ("py", &["UnboundLocalError: "], NO_SELF),
     ("py", &["name capture"], "case には、case Ok(): のようにかっこをつける。"),
     (
-        "ts",
-        &["properties of null"],
-        "null でないことを、先に確かめる。io.ask は、タイムアウトすると null を返す。",
+        "py",
+        &["BdbQuit"],
+        "判定の途中では止められない。breakpoint() で止める手順は、README.md にある。",
     ),
-    ("ts", &["is not defined"], "フィールドかメソッドなら、this. をつける。"),
+    (
+        "py",
+        &["ModuleNotFoundError: "],
+        "判定は、PATH にある python3 を使う。ライブラリを仮想環境に入れたのなら、先に有効にする。",
+    ),
+    (
+        "ts",
+        &["properties of null", "タイムアウトする)"],
+        "io.ask は、タイムアウトすると null を返す。null でないことを、先に確かめる。",
+    ),
+    ("ts", &["ReferenceError: ", "is not defined"], "フィールドかメソッドなら、this. をつける。"),
     ("ts", &["record is not iterable"], "記録は、disk.append([a, b]) のように配列で渡す。"),
     (
         "ts",
@@ -74,7 +89,8 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
         "Node.js は、型を消すだけで実行する。コンストラクターの引数の private などは、\
          フィールドの宣言と代入に分け、enum は文字列の型にする。",
     ),
-    ("ts", &["ERR_MODULE_NOT_FOUND"], "import には、\"./track.ts\" のように .ts まで書く。"),
+    ("ts", &["Cannot find module"], "import には、\"./track.ts\" のように .ts まで書く。"),
+    ("ts", &["Cannot find package"], "そのパッケージを、npm install で入れる。"),
     (
         "ts",
         &["does not provide an export"],
@@ -82,227 +98,135 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
     ),
 ];
 
-/// 動くが、思ったとおりには動かない書き方。
-struct Lint {
-    /// ソースの拡張子。空なら、どの言語でも疑う
-    extension: &'static str,
-    /// あれば、この原因のときだけ疑う
-    cause: Option<Cause>,
-    /// ソースの 1 行が、その書き方か
-    matches: fn(&str) -> bool,
-    sentence: &'static str,
-}
+/// [`Sources::search`] に渡す条件。
+type Matcher = fn(&str, &str) -> bool;
 
-const SHARED: &str = "この変数は、判定が起動し直しても残る。書き換えるなら、フィールドにする。";
-
-const SUSPECTS: [Lint; 8] = [
-    Lint {
-        extension: "",
-        cause: None,
-        matches: |line| {
-            let line = line.trim_end().trim_end_matches(';');
-            ["disk.sync", "io.inspect", "io.now"].iter().any(|it| line.ends_with(it))
-        },
-        sentence: "かっこがないので、呼び出していない。",
-    },
-    Lint {
-        extension: "go",
-        cause: None,
-        matches: |line| line.contains(" Lock) handle") || line.contains(" Store) handle"),
-        sentence: "レシーバーに * がないと、フィールドの変更は捨てられる。",
-    },
-    Lint {
-        extension: "go",
-        cause: None,
-        matches: |line| line.contains("case *track.") || line.contains(".(*track."),
-        sentence: "届くのはポインターでなく値なので、* をつけると一致しない。",
-    },
-    Lint {
-        extension: "go",
-        cause: Some(Cause::Unrepeatable),
-        matches: |line| line.starts_with("var "),
-        sentence: SHARED,
-    },
-    Lint {
-        extension: "py",
-        cause: None,
-        matches: miscompares_in_python,
-        sentence: "この比べ方では、応答を見分けられない。== Ok() か、case Ok(): と書く。",
-    },
-    Lint {
-        extension: "py",
-        cause: Some(Cause::Unrepeatable),
-        matches: is_shared_in_python,
-        sentence: "この変数は、判定が起動し直しても残る。__init__ の中で、self の属性にする。",
-    },
-    Lint {
-        extension: "ts",
-        cause: None,
-        matches: |line| !line.contains("kind") && operands(line, "= ").any(is_quoted_kind),
-        sentence: "応答は文字列ではない。x?.kind === \"OK\" のように、kind を比べる。",
-    },
-    Lint {
-        extension: "ts",
-        cause: Some(Cause::Unrepeatable),
-        matches: |line| {
-            let is_container = line.starts_with("const ") && line.contains(['[', '{', '(']);
-            line.starts_with("let ") || line.contains(" static ") || is_container
-        },
-        sentence: SHARED,
-    },
+/// ソースの拡張子と、動くが思ったとおりには動かない書き方と、そのわけ。空の拡張子は、どの言語にも合う。
+const SLIPS: [(&str, Matcher, &str); 4] = [
+    ("", is_uncalled, "かっこがないので、呼び出していない。"),
+    ("go", handles_a_copy, "レシーバーに * がないと、フィールドの変更は捨てられる。"),
+    (
+        "py",
+        |line, _| mentions(line, &["async def run(io", "async def handle(self"]),
+        "io の操作も handle も、結果をそのまま返す。async と await は使わない。",
+    ),
+    ("py", is_lost_assignment, "self. がないので、この値は残らない。"),
 ];
 
-/// `line` の中の、`sign` の直後の語。
-fn operands<'a>(line: &'a str, sign: &'a str) -> impl Iterator<Item = &'a str> {
-    line.split(sign).skip(1).filter_map(|rest| rest.split(' ').next())
+/// `line` が、`disk.sync` か `io.inspect` を、名前だけの文にしているか。
+fn is_uncalled(line: &str, _: &str) -> bool {
+    let statement = line.trim().trim_start_matches("await ").trim_end_matches([';', '#', '/', ' ']);
+    !statement.contains([' ', '('])
+        && (statement.ends_with("disk.sync") || statement == "io.inspect")
 }
 
-/// `word` の初めの英字の並びが、リクエストか応答の種類か。変数の `value` などは除く。
-fn is_kind(word: &str) -> bool {
-    let name = names(word).next().unwrap_or_default();
-    name.starts_with(char::is_uppercase) && KINDS.split(' ').any(|it| it.eq_ignore_ascii_case(name))
+/// `line` が値のレシーバーの `handle` で、`file` が、同じ名前のレシーバーのフィールドに代入するか。
+fn handles_a_copy(line: &str, file: &str) -> bool {
+    let ["func", receiver, kind, method, ..] = words(line)[..] else { return false };
+    let assigns = |line: &str| {
+        let target = line.split([' ', '+']).next().unwrap_or_default().trim();
+        let field = target.strip_prefix(&format!("{}.", &receiver[1..]));
+        field.is_some_and(|it| it.chars().all(char::is_alphanumeric))
+    };
+    receiver.starts_with('(')
+        && !kind.starts_with('*')
+        && method.starts_with("handle(")
+        && file.lines().any(assigns)
 }
 
-fn is_quoted_kind(word: &str) -> bool {
-    word.starts_with(['"', '\'']) && is_kind(word)
+/// `line` が、属性と同じ名前のローカル変数に代入し、その関数がその変数を一度も読まないか。
+fn is_lost_assignment(line: &str, file: &str) -> bool {
+    let [name, "=", ..] = words(line)[..] else { return false };
+    let is_part = |it: char| it.is_alphanumeric() || it == '_' || it == '.';
+    let uses = |body: &str| {
+        body.split(|it| !is_part(it)).filter(|it| it.split('.').next() == Some(name)).count()
+    };
+    let mut bodies = file.split("def ").skip(1).filter(|body| body.contains(line));
+    // f 文字列の中で読んでいても、ここからは見えない。
+    line.starts_with("        ")
+        && file.contains(&format!("self.{name} "))
+        && bodies.all(|body| uses(body) == 1 && !mentions(body, &["f\"", "f'"]))
 }
 
-/// `line` が、応答を `is` で比べるか、クラスそのものや文字列と比べるか。
-fn miscompares_in_python(line: &str) -> bool {
-    let after = |signs: &'static [&str]| signs.iter().flat_map(|sign| operands(line, sign));
-    let is_bare = after(&["== ", "!= ", "case "]).any(|it| is_kind(it) && !it.contains('('));
-    !line.contains("type(") && (is_bare || after(&[" is ", " is not "]).any(is_kind))
+fn words(line: &str) -> Vec<&str> {
+    line.split_whitespace().collect()
 }
 
-/// `line` が、モジュールかクラスの変数を作るか。大文字の名前は、定数とみなす。
-fn is_shared_in_python(line: &str) -> bool {
-    let statement = line.strip_prefix("    ").unwrap_or(line);
-    let is_container = [" = set(", " = [", " = {"].iter().any(|it| line.contains(it));
-    line.contains("global ") || (statement.starts_with(char::is_lowercase) && is_container)
-}
-
-/// `line` が、リースの残りを使って計算するか。
-fn computes_deadline(line: &str) -> bool {
-    names(line).any(|it| it.eq_ignore_ascii_case("left")) && line.contains(['+', '*', '/'])
-}
-
-/// `line` が、時刻の前後を比べるか。
-fn compares_times(line: &str) -> bool {
-    let line = line.to_lowercase();
-    let has = |words: &[&str]| words.iter().any(|it| line.contains(it));
-    has(&["now", "deadline", "until", "expir", "inspection"]) && has(&[" < ", "<=", " > ", ">="])
-}
-
-/// `line` が、引数 `parameter` を受け取る関数の宣言なら、その関数の名前。
-fn function_taking<'a>(line: &'a str, parameter: &str) -> Option<&'a str> {
-    names(line).find(|it| ["fn", "func", "def", "function"].contains(it))?;
-    let (before, _) = line.split_once(parameter)?;
-    let (head, _) = before.rsplit_once('(')?;
-    head.split_whitespace().last()
-}
-
-/// ワーカーのうち、`matches` に合う行と、引数 `parameter` を受け取る関数を呼ぶ行。
-fn candidates(sources: &Sources, matches: fn(&str) -> bool, parameter: &str) -> String {
-    let source = fs::read_to_string(sources.file("worker")).unwrap_or_default();
-    let functions: Vec<_> =
-        source.lines().filter_map(|line| function_taking(line, parameter)).collect();
-    let places = sources.search("worker", |line| {
-        let is_call = functions.iter().any(|name| line.contains(&format!("{name}(")));
-        (matches(line) || is_call) && function_taking(line, parameter).is_none()
-    });
-    places.iter().map(|it| format!("  {it}: {}\n", code_at(it).unwrap_or_default())).collect()
-}
-
-/// 期限を求める行と比べる行を、確かめることと合わせて引く。
-/// 期限の誤りは離れたところで表に出るので、実行からは 1 行に絞れない。
-fn explain_deadline(sources: &Sources, cause: Cause) -> String {
-    let comparing = candidates(sources, compares_times, "now");
-    if cause == Cause::StaleClock {
-        return format!(
-            "\n遅れた応答のあと、時計を読まずに検品している。読み直して、期限と比べる。\n{comparing}"
-        );
-    }
-    let computing = candidates(sources, computes_deadline, "left");
-    format!(
-        "\n期限は、リクエストを送る前の時刻から数え、時計の遅れの分だけ縮めているか。\n{computing}\
-         \n期限と比べるのは、いま読んだ時刻に、1 箱の検品の時間を足したものか。\n{comparing}"
-    )
-}
-
-/// `text` の中の、英字の並び。
-fn names(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|it: char| !it.is_ascii_alphabetic()).filter(|it| !it.is_empty())
-}
-
-/// 不合格の報告 `report` に、場所と直し方を添える。
+/// 不合格の報告 `report` に、場所と直し方を添える。`notes` は、実行を繰り返して分かったことである。
 pub(crate) fn explain(
     sources: &Sources,
     report: String,
     cause: Cause,
-    replay_notes: ReplayNotes,
+    notes: Vec<(Option<Place>, String)>,
 ) -> String {
-    let mut notes = replay_notes.notes;
-    if let Some((server, line)) = replay_notes.broken {
-        let places = makers(sources, &server, &line).into_iter();
-        notes
-            .extend(places.map(|place| (Some(place), "その応答を作っていそうなところ".to_owned())));
-    }
-    for suspect in &SUSPECTS {
-        if sources.language.extension.contains(suspect.extension)
-            && suspect.cause.is_none_or(|it| it == cause)
-        {
-            let places = FILES.iter().flat_map(|stem| sources.search(stem, suspect.matches));
-            notes.extend(places.map(|place| (Some(place), suspect.sentence.to_owned())));
-        }
-    }
-
-    if sources.language.extension == "py" {
-        let places = FILES.iter().flat_map(|stem| lost_assignments(&sources.file(stem)));
-        notes.extend(
-            places.map(|place| (Some(place), "self. がないので、この値は残らない。".into())),
-        );
-    }
-
     let mut added: String = notes.iter().map(|(at, text)| quote(at.as_deref(), text)).collect();
-    if matches!(cause, Cause::Deadline | Cause::StaleClock) {
-        added += &explain_deadline(sources, cause);
-    }
-    for (extension, sentence) in SPELLING {
-        if cause == Cause::Spelling && extension == sources.language.extension {
-            added += &format!("{sentence}\n");
+    for (extension, matches, sentence) in SLIPS {
+        if sources.language.extension.contains(extension) {
+            added += &quote_all(sources.search(matches), sentence);
         }
     }
-    added += &advice(sources, &report);
+    added += &explain_cause(sources, cause);
+    added += &advice(sources, &format!("{report}{added}"));
     if added.is_empty() { report } else { format!("{report}\n{added}") }
 }
 
-/// Python のファイル `path` で、属性と同じ名前のローカル変数に代入したきり、使っていない場所。
-fn lost_assignments(path: &str) -> Vec<String> {
-    let source = fs::read_to_string(path).unwrap_or_default();
-    let lines: Vec<&str> = source.lines().collect();
-    let is_lost = |index: &usize| {
-        let Some((name, _)) = lines[*index].trim().split_once(" = ") else { return false };
-        let rest = lines[index + 1..].iter().take_while(|line| !line.contains("def "));
-        let is_part = |it: char| it.is_alphanumeric() || it == '_' || it == '.';
-        let mut words = rest.flat_map(|line| line.split(move |it| !is_part(it)));
-        lines[*index].starts_with("        ")
-            && source.contains(&format!("self.{name} "))
-            && !words.any(|word| word.split('.').next() == Some(name))
+/// `cause` の不合格で、確かめること。
+fn explain_cause(sources: &Sources, cause: Cause) -> String {
+    let language = sources.language;
+    // ログのために読む時計と見分けられないので、行は指さない。
+    let if_timed = |sentence: &str| {
+        let places = sources.mentioning(&[language.clocks, language.sleeps].concat());
+        if places.is_empty() { String::new() } else { format!("{REAL_TIME}{sentence}\n") }
     };
-    (0..lines.len()).filter(is_lost).map(|index| format!("{path}:{}", index + 1)).collect()
+    match cause {
+        Cause::Silent => explain_silence(sources),
+        Cause::Expiry => if_timed("失効は、リクエストが届いたときに、引数の now と比べて決める。"),
+        Cause::StaleClock => {
+            "遅れた応答のあと、io の now を読まずに検品している。読み直して、期限と比べる。\n"
+                .to_owned()
+                + &if_timed(USE_NOW)
+        }
+        Cause::Deadline => {
+            "期限は、リクエストを送る前の時刻から数え、時計の遅れの分だけ縮めているか。\n\
+             期限と比べるのは、いま読んだ時刻に、1 箱の検品の時間を足したものか。\n"
+                .to_owned()
+                + &if_timed(USE_NOW)
+        }
+        Cause::Spelling => {
+            let found = SPELLING.iter().find(|(extension, _)| *extension == language.extension);
+            found.map(|(_, sentence)| format!("{sentence}\n")).unwrap_or_default()
+        }
+        Cause::Other => String::new(),
+    }
 }
 
-/// `server` が、行 `line` を作っていそうな場所。
-/// 応答を返した場所は実行しても分からないので、その種類の名前をソースから探す。
-fn makers(sources: &Sources, server: &str, line: &str) -> Vec<String> {
-    let stem = if server == Role::Lock.label() { "lock" } else { "store" };
-    let kind = names(line).find(|it| is_kind(&it.to_uppercase()));
-    let kind = kind.filter(|_| !line.starts_with("Promise"));
-    sources.search(stem, |code| match kind {
-        Some(kind) => names(code).any(|it| it == kind || is_kind(it) && it.to_uppercase() == kind),
-        None if line.starts_with("APPEND") => code.to_lowercase().contains("disk.append"),
-        None => code.contains("handle("),
-    })
+/// 応答しないプログラムで、確かめること。
+pub(crate) fn explain_silence(sources: &Sources) -> String {
+    let places = real_waits(sources);
+    format!(
+        "終わらないループがあるか、本物の時間で待っている。待っているのなら、次のように直す。\n\
+         {WORKER_WAITS}\n{SERVER_WAITS}\n{places}"
+    )
+}
+
+/// 判定の時間のほとんどが、ワーカーかサーバーの中で過ぎているときの知らせ。
+pub(crate) fn explain_waiting(sources: &Sources, is_worker: bool) -> String {
+    let places = real_waits(sources);
+    // サーバーだけを長く試す間は、待たないサーバーも時間のほとんどを占める。
+    if !is_worker && places.is_empty() {
+        return String::new();
+    }
+    let (who, remedy) =
+        if is_worker { ("ワーカー", WORKER_WAITS) } else { ("サーバー", SERVER_WAITS) };
+    format!(
+        "△ 判定の時間のほとんどが、{who}の中で過ぎている。本物の時間で待っていないか。\n\
+         判定は同じ処理を何万回も動かすので、待っているのなら、Ctrl-C で止めて直す。\n{remedy}\n{places}"
+    )
+}
+
+/// よくある名前で、本物の時間を待っている行。
+fn real_waits(sources: &Sources) -> String {
+    quote_all(sources.mentioning(sources.language.sleeps), "本物の時間で待つところ")
 }
 
 /// `src/lock.ts:12` のような場所 `place` にある、コードの 1 行。
@@ -314,11 +238,15 @@ fn code_at(place: &str) -> Option<String> {
 }
 
 /// 場所 `place` の行を引き、`sentence` を添える。
-fn quote(place: Option<&str>, sentence: &str) -> String {
-    match place.filter(|it| it.contains(':')) {
-        Some(place) => format!("{place}: {sentence}\n    {}\n", code_at(place).unwrap_or_default()),
+pub(crate) fn quote(place: Option<&str>, sentence: &str) -> String {
+    match place.zip(place.and_then(code_at)) {
+        Some((place, code)) => format!("{place}: {sentence}\n    {code}\n"),
         None => format!("{sentence}\n"),
     }
+}
+
+fn quote_all(places: Vec<Place>, sentence: &str) -> String {
+    places.iter().map(|place| quote(Some(place), sentence)).collect()
 }
 
 /// `message` に合う、この言語での直し方。
@@ -326,7 +254,8 @@ fn advice(sources: &Sources, message: &str) -> String {
     let mut text = String::new();
     for (extension, symptoms, sentence) in ADVICE {
         if *extension == sources.language.extension
-            && symptoms.iter().any(|it| message.contains(it))
+            && symptoms.iter().all(|it| message.contains(it))
+            && !text.contains(sentence)
         {
             text += &format!("{sentence}\n");
         }
@@ -345,15 +274,6 @@ pub(crate) fn explain_build(sources: &Sources, messages: &str) -> String {
         // 読者のファイルに場所がなければ、Node.js は、自分のソースの行を引く。
         let paragraphs = text.trim().split("\n\n").filter(|it| !it.starts_with("node:"));
         text = paragraphs.collect::<Vec<_>>().join("\n");
-    }
-    if let Some(path) =
-        text.split("Cannot find module '").nth(1).and_then(|it| it.split('\'').next())
-    {
-        let name = format!("/{}", path.rsplit('/').next().unwrap_or(path));
-        let is_import = |line: &str| line.split(['"', '\'']).any(|it| it.ends_with(&name));
-        let places = FILES.iter().flat_map(|stem| sources.search(stem, is_import));
-        let quoted: String = places.map(|it| quote(Some(&it), "見つからないファイル")).collect();
-        text += &format!("\n{quoted}");
     }
     format!("{}\n\n{}", text.trim_end(), advice(sources, messages)).trim_end().to_owned()
 }

@@ -12,8 +12,8 @@ use track::process::Backend;
 const CODE: [&str; 9] = ["rs", "go", "py", "ts", "mts", "cts", "js", "mjs", "cjs"];
 /// 依存や設定を書くファイルの拡張子。
 const SETTINGS: [&str; 3] = ["json", "toml", "mod"];
-/// プロジェクトの直下にある、読者のプログラムではないディレクトリ。
-const FOREIGN: [&str; 6] = [".git", ".judge", ".venv", "attic", "node_modules", "target"];
+/// 読者のプログラムではないディレクトリ。
+const FOREIGN: [&str; 5] = ["__pycache__", "attic", "node_modules", "target", "vendor"];
 
 /// `paths` の名前と中身の、ハッシュ値。
 pub(crate) fn of(paths: &[PathBuf]) -> u64 {
@@ -30,6 +30,18 @@ pub(crate) fn of(paths: &[PathBuf]) -> u64 {
 ///
 /// どのファイルも、ほかのファイルの関数を呼べるので、ステップごとには分けない。
 pub(crate) fn sources() -> Vec<PathBuf> {
+    let has_extension =
+        |path: &Path, list: &[&str]| list.iter().any(|it| path.extension() == Some(it.as_ref()));
+    let mut files = files();
+    files.retain(|it| {
+        it.starts_with("./src") || has_extension(it, &CODE) || has_extension(it, &SETTINGS)
+    });
+    files.retain(|it| !it.ends_with(Backend::LUA) && !it.ends_with(Backend::SQL));
+    files
+}
+
+/// プロジェクトの中の、読者のファイル。どれも `./` で始まり、パスの順に並ぶ。
+pub(crate) fn files() -> Vec<PathBuf> {
     let mut files = Vec::new();
     let mut directories = vec![PathBuf::from(".")];
     // シンボリックリンクはたどるが、同じディレクトリには二度入らない。
@@ -38,11 +50,11 @@ pub(crate) fn sources() -> Vec<PathBuf> {
         if !visited.insert(directory.canonicalize().ok()) {
             continue;
         }
-        for entry in fs::read_dir(directory).into_iter().flatten().flatten() {
-            let path = entry.path();
-            if path.is_dir() && !FOREIGN.iter().any(|name| path == Path::new(".").join(name)) {
+        let entries = fs::read_dir(directory).into_iter().flatten().flatten();
+        for path in entries.map(|it| it.path()).filter(|it| !is_foreign(it)) {
+            if path.is_dir() {
                 directories.push(path);
-            } else if path.is_file() && is_source(&path) {
+            } else if path.is_file() {
                 files.push(path);
             }
         }
@@ -51,14 +63,11 @@ pub(crate) fn sources() -> Vec<PathBuf> {
     files
 }
 
-/// `./` で始まる `path` が、プログラムの一部でありうるか。
-fn is_source(path: &Path) -> bool {
-    let has_extension = |list: &[&str]| list.iter().any(|it| path.extension() == Some(it.as_ref()));
-    // エディターやツールの隠しファイルと控えは、保存しなくても変わる。
-    let is_hidden = path.iter().skip(1).any(|name| name.as_encoded_bytes().starts_with(b"."));
-    if is_hidden || path.to_string_lossy().ends_with(['~', '#']) {
-        return false;
-    }
-    let is_script = path.ends_with(Backend::LUA) || path.ends_with(Backend::SQL);
-    !is_script && (path.starts_with("./src") || has_extension(&CODE) || has_extension(&SETTINGS))
+/// `path` が、ツールの置いたものか。隠しファイル、エディターの控え、ログは、保存しなくても変わる。
+fn is_foreign(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let is_generated =
+        name.starts_with('.') || name.ends_with(['~', '#']) || name.ends_with(".log");
+    // Python の仮想環境は、名前が決まっていない。
+    is_generated || FOREIGN.contains(&&*name) || path.join("pyvenv.cfg").exists()
 }

@@ -12,7 +12,7 @@ use track::process::SharedProcess;
 use track::terminal::say;
 
 use crate::project::{FailedStep, Project, Result, read_text, show};
-use crate::sources::Sources;
+use crate::sources::{Sources, is_test};
 use crate::{cache, catch_up, next_action};
 
 /// 課題 1 のひな型。ステップ 9 までの解答を含むので、課題を始めるまでは見えないところに置く。
@@ -53,7 +53,11 @@ fn break_the_books(project: &Project) -> Result<bool> {
     let colleague = Project { custom: Vec::new(), ..beside(project, "exam1") };
     let directory = &colleague.sources.directory;
     if !Path::new(directory).exists() {
-        copy_files(COLLEAGUE, directory, |_| true)?;
+        let files = Path::new(COLLEAGUE).read_dir()?.map(|entry| {
+            let entry = entry?;
+            Ok((entry.file_name().into(), fs::read(entry.path())?))
+        });
+        catch_up::create(directory.as_ref(), files)?;
         say(&format!(
             "同僚のプログラムを {directory} に置いた。筋書きは、そこの moves.txt に書く。"
         ));
@@ -121,24 +125,32 @@ fn build_copy(project: &Project, binary: &'static str) -> Result<Project> {
 /// ステップ 9 に通ったプログラムのソースを、`directory` にコピーする。
 fn copy_sources(project: &Project, directory: &str) -> Result<()> {
     cache::require_program()?;
-    let is_code =
-        |path: &Path| path.extension() == Some(project.sources.language.extension.as_ref());
-    copy_files(&project.sources.directory, directory, is_code)?;
+    let Sources { language, directory: from } = &project.sources;
+    let mut names = project.sources.names();
+    // Go では、ソースの隣に go.mod と、どのコピーも共有する `track` がある。
+    names.retain(|it| {
+        *from != "." || it.extension() == Some("go".as_ref()) && !it.starts_with("track")
+    });
+    // 同じ名前のテストが 2 つあると、pytest は止まる。Rust のテストは、`mod` が名指ししている。
+    names.retain(|it| **language == RUST || !is_test(it));
+    let files = names.into_iter().map(|name| {
+        let bytes = fs::read(Path::new(from).join(&name))?;
+        Ok((name, with_own_packages(bytes, directory)))
+    });
+    catch_up::create(directory.as_ref(), files)?;
     say(&format!(
         "いまのプログラムを {directory} にコピーした。この課題では、そちらを書き換える。"
     ));
     Ok(())
 }
 
-/// `from` の直下のファイルのうち、`is_wanted` なものを、`to` にコピーする。
-fn copy_files(from: &str, to: &str, is_wanted: impl Fn(&Path) -> bool) -> Result<()> {
-    let mut files = Vec::new();
-    for entry in fs::read_dir(from)?.flatten() {
-        // エディターは、`.#lock.rs` のような、行き先のないリンクを置く。
-        let is_hidden = entry.file_name().to_string_lossy().starts_with('.');
-        if !is_hidden && is_wanted(&entry.path()) {
-            files.push(entry.path());
-        }
-    }
-    Ok(catch_up::copy_into(to.as_ref(), &files)?)
+/// Go のソース `bytes` が、自分のパッケージを、`directory` のコピーから読み込むようにする。
+fn with_own_packages(bytes: Vec<u8>, directory: &str) -> Vec<u8> {
+    let manifest = fs::read_to_string("go.mod").unwrap_or_default();
+    let Some(module) = manifest.lines().find_map(|it| it.strip_prefix("module ")) else {
+        return bytes;
+    };
+    let (original, copy) = (format!("\"{module}/"), format!("\"{module}/{directory}/"));
+    let source = String::from_utf8_lossy(&bytes).replace(&original, &copy);
+    source.replace(&format!("{copy}track\""), &format!("{original}track\"")).into()
 }

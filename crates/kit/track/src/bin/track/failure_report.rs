@@ -41,8 +41,6 @@ pub(crate) struct ReplayNotes {
     latest: Option<String>,
     /// 場所と、そこについて述べる文。起きた順に並ぶ
     pub notes: Vec<(Option<String>, String)>,
-    /// 場所を知らせずにプロトコルにない行を送ったサーバーと、その行
-    pub broken: Option<(String, String)>,
 }
 
 impl ReplayNotes {
@@ -89,15 +87,13 @@ impl ReplayNotes {
                 let place = self.places.remove(&self.running);
                 self.note(place, &text);
             }
-            "blame" if self.latest.is_some() => self.note(self.latest.clone(), "矢印の呼び出し"),
-            "stuck" if self.latest.is_some() => {
-                self.note(self.latest.clone(), "打ち切ったときの呼び出し")
+            // 書き損じが分かっていれば、そのあとの場所は、結果にすぎない。
+            "blame" | "stuck" | "broke" if !self.notes.is_empty() => {}
+            "blame" => self.note(Some(self.latest.clone()?), "矢印の呼び出し"),
+            "stuck" => self.note(Some(self.latest.clone()?), "打ち切ったときの呼び出し"),
+            "broke" => {
+                self.note(Some(self.places.get(&self.running)?.clone()), "続けられなくなったところ")
             }
-            "broke" | "malformed" => match self.places.remove(&self.running) {
-                None if kind == "broke" => {}
-                None => self.broken = Some((self.running.clone(), text)),
-                place => self.note(place, "続けられなくなったところ"),
-            },
             "same" => self.is_same = true,
             _ => {}
         }

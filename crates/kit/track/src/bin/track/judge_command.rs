@@ -99,7 +99,10 @@ fn point_to(project: &Project, number: usize) {
         vec![server_steps::file(project, STEPS[number - 1].backend)]
     };
     let names = Vec::from_iter(files.iter().map(|file| file.display().to_string()));
-    say(&format!("ステップ {number} で書くファイル: {}", names.join("、")));
+    // 名前を替えた読者には、ないファイルを指さない。
+    if files.iter().all(|file| file.exists()) {
+        say(&format!("ステップ {number} で書くファイル: {}", names.join("、")));
+    }
     let chapter = STEPS[number - 1].chapter;
     say(&format!(
         "✗ 不合格。仕様は第 {chapter} 章の「作る」に、ヒントは cargo hint {number} にある。"

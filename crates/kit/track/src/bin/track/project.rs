@@ -7,11 +7,12 @@ use std::{env, fs, io};
 
 use track::judge::STEPS;
 use track::language::{GO, Language, RUST};
+use track::process::MAY_SLEEP;
 use track::runtime::supervisor::{self, CHILD, ExitKind, Listener, ProgressEvent};
 use track::terminal::{ProgressLine, has_color, print, say};
 
 use crate::cache::CacheKey;
-use crate::sources::{FILES, Sources};
+use crate::sources::Sources;
 use crate::{cache, diagnostics, digest, failure_report};
 
 /// エラーは、そのまま読者に見せる文である。
@@ -23,6 +24,9 @@ pub(crate) const SOLUTIONS: &str = ".judge/solutions";
 pub(crate) const UNCHANGED: &str = "前に通ったときから、ファイルは変わっていない。";
 /// ひな型のない言語で書いたプログラムの、起動するコマンドを読者が書くファイル。
 const COMMAND: &str = "command.txt";
+/// 自分で作ったスレッドを使えないわけと、代わりにすること。
+const OWN_THREAD: &str = "判定は、自分で作ったスレッドを動かせない。\
+    ワーカーは延長も同じ流れの中で行い、サーバーは保存も now と期限の比較も handle の中で行う。";
 
 /// 判定の途中の結果を見せる。
 pub(crate) fn show(progress_event: ProgressEvent) {
@@ -113,7 +117,6 @@ impl Project {
         if !self.custom.is_empty() {
             return Ok(String::new());
         }
-        self.refuse_unsupported()?;
         let _notice = ProgressLine::new("プログラムをビルドしている。");
 
         // コンパイラを起動できないエラーは、処理系を調べたあとで返す。
@@ -121,12 +124,16 @@ impl Project {
         if let Ok(output) = &output
             && output.status.success()
         {
+            self.refuse_threads()?;
             return Ok(String::from_utf8_lossy(&output.stderr).into_owned());
         }
 
         // 処理系がないか古いのなら、コンパイラのメッセージを読んでも直せない。
         if let Some(sentence) = self.sources.language.toolchain_problem() {
             return Err(sentence.into());
+        }
+        for file in self.sources.code_files() {
+            read_text(file)?;
         }
         Err(diagnostics::explain_build(&self.sources, &String::from_utf8_lossy(&output?.stderr))
             .into())
@@ -160,20 +167,32 @@ impl Project {
         interpreter
     }
 
-    /// 判定の仮想の時計では動かないものがソースにあれば、エラーにする。
-    /// 動かしてみても、止まるか結果が揺れるだけで原因が分からないので、ソースを見て先に知らせる。
-    fn refuse_unsupported(&self) -> Result<()> {
-        for stem in FILES {
-            let path = self.sources.file(stem);
-            // ないファイルは、このあとのビルドが知らせる。
-            let source = if Path::new(&path).exists() { read_text(&path)? } else { String::new() };
-            for (number, line) in (1..).zip(source.lines()) {
-                if let Some(sentence) = self.sources.language.objection(line, stem != "worker") {
-                    return Err(format!("{path} の {number} 行目に {sentence}").into());
-                }
+    /// ビルドしたプログラムが自分でスレッドを作るなら、エラーにする。
+    /// 本物のタイマーを待つスレッドは、判定の間には動き出さないので、実行からは見つけられない。
+    fn refuse_threads(&self) -> Result<()> {
+        for place in self.sources.mentioning(self.sources.language.threads) {
+            let file = place.rsplit_once(':').map_or("", |it| it.0);
+            // テストだけが使う補助のファイルは、名前では見分けられない。
+            if self.compiled_files()?.contains(&*std::path::absolute(file)?.to_string_lossy()) {
+                return Err(diagnostics::quote(Some(&place), OWN_THREAD).trim_end().into());
             }
         }
         Ok(())
+    }
+
+    /// ビルドに使われたファイルの絶対パスを、すべて含む文字列。
+    fn compiled_files(&self) -> io::Result<String> {
+        if self.is_linked() {
+            // Cargo は、実行ファイルの隣に、その一覧を Makefile の形で書く。
+            let rule = fs::read_to_string(Path::new(&self.command()[0]).with_extension("d"))?;
+            return Ok(rule.replace("\\ ", " "));
+        }
+        let format = "{{range .GoFiles}}{{$.Dir}}/{{.}} {{end}}";
+        let mut go = Command::new("go");
+        go.args(["list", "-deps", "-f", format]).current_dir(&self.sources.directory);
+        // PWD があると、Go はシンボリックリンクを含むパスを答える。
+        let listed = go.env_remove("PWD").output()?.stdout;
+        Ok(String::from_utf8_lossy(&listed).into_owned())
     }
 
     /// ビルドしたプログラムで、ステップ `last` までを判定する。すべて通れば `None`。
@@ -253,15 +272,21 @@ impl Project {
         let (exit_kind, report) = self.run_child(words, &show)?;
         print(&report);
         if let ExitKind::Aborted(_) = exit_kind {
-            say("✗ プログラムが異常終了したか、応答しなくなった。\
-                 終わらないループがないかを確かめる。");
+            say("✗ プログラムが異常終了したか、応答しなくなった。");
+            print(&diagnostics::explain_silence(&self.sources));
         }
         Ok(exit_kind == ExitKind::Passed)
     }
 
     /// `words` の判定を子プロセスで実行し、その結末と出力を返す。
     fn run_child(&self, words: &[&str], listener: Listener) -> io::Result<(ExitKind, String)> {
-        self.supervise(self.is_linked(), words, listener)
+        // リンクした判定は、読者のコードが待っている間は動けないので、終わらないループと見分けられない。
+        self.supervise(self.is_linked() && !self.may_sleep(), words, listener)
+    }
+
+    /// 本物の時間で待つコードがあるか。
+    fn may_sleep(&self) -> bool {
+        !self.sources.mentioning(self.sources.language.sleeps).is_empty()
     }
 
     /// [`Project::child`] を実行する。不合格の報告には、読者の出力と、ソースの場所を添える。
@@ -273,7 +298,12 @@ impl Project {
     ) -> io::Result<(ExitKind, String)> {
         // 別のプロセスのプログラムは、応答がなければ判定が自分で気づくので、見張らない。
         let (exit_kind, printed) =
-            supervisor::run(self.child(is_linked, words), is_linked, listener)?;
+            supervisor::run(self.child(is_linked, words), is_linked, &|event| match event {
+                ProgressEvent::Waiting { is_worker } => {
+                    print(&diagnostics::explain_waiting(&self.sources, is_worker));
+                }
+                other => listener(other),
+            })?;
         let ExitKind::Failed(step) = exit_kind else {
             return Ok((exit_kind, printed.reader_output));
         };
@@ -286,7 +316,7 @@ impl Project {
         let cause = printed.cause;
         let (report, notes) =
             failure_report::annotate(self.child(is_linked, &["replay"]), printed)?;
-        Ok((exit_kind, diagnostics::explain(&self.sources, report, cause, notes)))
+        Ok((exit_kind, diagnostics::explain(&self.sources, report, cause, notes.notes)))
     }
 
     /// `cargo replay`。`address` は、読者がデバッガーで起動したプログラムのものである。
@@ -311,6 +341,9 @@ impl Project {
         let program = self.command();
         let mut child = Command::new(if is_linked { &program[0] } else { &self.track });
         child.arg(CHILD).args(words);
+        if self.may_sleep() {
+            child.env(MAY_SLEEP, "1");
+        }
         if !is_linked {
             child.arg("--").args(program);
         }

@@ -1,11 +1,16 @@
 //! 読者が書くソースのファイル。
 
 use std::fs;
+use std::path::{Path, PathBuf};
 
-use track::language::Language;
+use track::language::{Language, mentions};
 
-/// 読者が書くファイルの、拡張子を除いた名前。
+use crate::digest;
+
+/// ひな型と解答のファイルの、拡張子を除いた名前。読者は、分けても名前を替えてもよい。
 pub(crate) const FILES: [&str; 3] = ["lock", "store", "worker"];
+/// ソースのディレクトリの中の、ほかのプログラム。Go と Rust では、修了課題のコピーがここにできる。
+const OTHER_PROGRAMS: [&str; 4] = ["bin", "exam1", "exam2", "exam3"];
 
 /// 1 つのプログラムのソース。
 #[derive(Clone)]
@@ -15,17 +20,55 @@ pub(crate) struct Sources {
     pub directory: String,
 }
 
+/// ソースの 1 行の場所。`src/lock.py:12` のように書く。
+pub(crate) type Place = String;
+
 impl Sources {
     /// `lock` のような名前の、ソースのファイル。
     pub(crate) fn file(&self, stem: &str) -> String {
         format!("{}/{stem}.{}", self.directory, self.language.extension)
     }
 
-    /// ファイル `stem` の、`matches` に合う行の場所。コメントは見ない。
-    pub(crate) fn search(&self, stem: &str, matches: impl Fn(&str) -> bool) -> Vec<String> {
-        let path = self.file(stem);
-        let source = fs::read_to_string(&path).unwrap_or_default();
-        let found = (1..).zip(source.lines()).filter(|(_, it)| matches(self.language.code(it)));
-        found.map(|(number, _)| format!("{}:{number}", path.trim_start_matches("./"))).collect()
+    /// このプログラムのすべてのファイル。[`Sources::directory`] から数える。
+    pub(crate) fn names(&self) -> Vec<PathBuf> {
+        let directory = Path::new(".").join(&self.directory);
+        let files = digest::sources();
+        let names = files.iter().flat_map(|file| file.strip_prefix(&directory));
+        let own = names.filter(|name| !OTHER_PROGRAMS.iter().any(|it| name.starts_with(it)));
+        own.map(Path::to_owned).collect()
     }
+
+    /// 読者が書いた、テストでないコードのファイル。プロジェクトの直下から数える。
+    pub(crate) fn code_files(&self) -> Vec<PathBuf> {
+        let mut names = self.names();
+        names.retain(|name| name.extension() == Some(self.language.extension.as_ref()));
+        // `track` は、判定と通信するひな型のコードである。
+        names.retain(|name| !is_test(name) && !name.with_extension("").starts_with("track"));
+        let directory = Path::new(self.directory.trim_start_matches('.'));
+        names.iter().map(|name| directory.join(name)).collect()
+    }
+
+    /// `matches` に合う行の場所。`matches` は、[`Language::code`] の 1 行と、そのファイルの全体を受け取る。
+    pub(crate) fn search(&self, matches: impl Fn(&str, &str) -> bool) -> Vec<Place> {
+        let mut places = Vec::new();
+        for file in self.code_files() {
+            let lines = self.language.code(&fs::read_to_string(&file).unwrap_or_default());
+            let whole = lines.join("\n");
+            let found = (1..).zip(&lines).filter(|(_, line)| matches(line, &whole));
+            places.extend(found.map(|(number, _)| format!("{}:{number}", file.display())));
+        }
+        places
+    }
+
+    /// `names` のどれかのある行の場所。
+    pub(crate) fn mentioning(&self, names: &[&str]) -> Vec<Place> {
+        self.search(|line, _| mentions(line, names))
+    }
+}
+
+/// `name` が、`tests/fake.py` や `store_test.go` のような、テストのファイルか。
+pub(crate) fn is_test(name: &Path) -> bool {
+    let name = name.to_string_lossy();
+    let mut words = name.split(['/', '_', '.', '-']);
+    words.any(|word| word.starts_with("test") || word == "conftest" || word == "spec")
 }

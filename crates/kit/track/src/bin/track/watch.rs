@@ -1,34 +1,31 @@
-//! `--watch`。プロジェクトのファイルの更新時刻を調べ、保存のたびに判定し直す。
+//! `--watch`。プロジェクトのファイルを調べ続け、保存のたびに判定し直す。
 
-use std::path::Path;
+use std::thread;
 use std::time::{Duration, SystemTime};
-use std::{fs, thread};
 
 use track::judge::{LAST_PROGRAM_STEP, STEPS};
+use track::process::Backend;
 use track::terminal::{Choice, Choices, bar, clear, remedy, say};
 
 use crate::project::{Project, Result};
-use crate::{cache, hints, judge_command};
+use crate::{cache, digest, hints, judge_command, server_steps};
 
 /// 保存を調べる間隔。
 const POLL: Duration = Duration::from_millis(100);
-/// プログラムやエディターが書くので、保存とはみなさないもの。
-const GENERATED: [&str; 7] =
-    ["target", "data", "attic", "node_modules", "__pycache__", "Cargo.lock", "accident.html"];
 
 /// 保存のたびにステップ `number` を判定する。次のステップへは、読者が選んだときに進む。
 pub(crate) fn run(project: &Project, mut number: usize) -> Result<bool> {
     let choices = Choices::listen();
     loop {
-        // 判定している間の保存も見逃さないよう、時刻は判定の前に控える。
-        let seen = last_change(Path::new("."));
+        // 判定している間の保存も見逃さないよう、判定の前に控える。
+        let seen = snapshot(project);
         let is_passed = judge(project, number);
         let has_next = is_passed && number.max(cache::furthest()) < LAST_PROGRAM_STEP;
         choices.offer(has_next);
         // 画面と一緒に「次は解答」の予告も消えたので、ヒントは初めから見せる。
         let mut hinted = 0;
         let moves_on = loop {
-            match wait(&choices, seen) {
+            match wait(project, &choices, &seen) {
                 // 選べないのなら、初めて通ったあとの保存を、次のステップのものとみなす。
                 None => break has_next && !choices.is_open() && number == cache::furthest(),
                 Some(Choice::Next) if has_next => break true,
@@ -66,29 +63,28 @@ fn judge(project: &Project, number: usize) -> bool {
     is_passed
 }
 
-/// 読者が選ぶのを待つ。先に `seen` より新しい保存があれば、`None` を返す。
-fn wait(choices: &Choices, seen: Option<SystemTime>) -> Option<Choice> {
+/// 読者が選ぶのを待つ。先にファイルが `seen` から変われば、`None` を返す。
+fn wait(project: &Project, choices: &Choices, seen: &Snapshot) -> Option<Choice> {
     loop {
         let choice = choices.poll();
-        if choice.is_some() || last_change(Path::new(".")) != seen {
+        if choice.is_some() || snapshot(project) != *seen {
             return choice;
         }
         thread::sleep(POLL);
     }
 }
 
-/// `directory` の下のファイルが、最後に保存された時刻。
-fn last_change(directory: &Path) -> Option<SystemTime> {
-    // 調べている間に消えたものなど、読めないものは数えない。
-    fs::read_dir(directory).ok()?.flatten().filter_map(saved_at).max()
-}
+/// ソースの中身のハッシュ値と、それぞれの更新時刻。
+/// 時刻を変えないコピーは中身で、中身を変えない保存は時刻で分かる。
+type Snapshot = (u64, Vec<Option<SystemTime>>);
 
-/// `entry` が最後に保存された時刻。隠しファイルと、[`GENERATED`] のものは数えない。
-fn saved_at(entry: fs::DirEntry) -> Option<SystemTime> {
-    let name = entry.file_name().into_string().ok()?;
-    if name.starts_with(['.', '#']) || GENERATED.contains(&name.as_str()) {
-        return None;
+fn snapshot(project: &Project) -> Snapshot {
+    let mut files = digest::sources();
+    files.extend([Backend::Redis, Backend::Postgres].map(|it| server_steps::file(project, it)));
+    let contents = digest::of(&files);
+    // ひな型のない言語では、どれがソースなのかが分からない。
+    if !project.custom.is_empty() {
+        files = digest::files();
     }
-    let metadata = entry.metadata().ok()?;
-    if metadata.is_dir() { last_change(&entry.path()) } else { metadata.modified().ok() }
+    (contents, files.iter().map(|it| it.metadata().ok()?.modified().ok()).collect())
 }

@@ -27,6 +27,8 @@ const SHRUNK_MOVES: usize = 5_000;
 const SHRINKING: usize = 150_000;
 /// 縮めた実行の 1 つにつき、試す乱数の数。
 const RESEEDS: u64 = 100;
+/// ランダムな実行のうち、シードがこれより小さいものは、通っても、繰り返せることを確かめる。
+const CONFIRMED: u64 = 24;
 /// 管理者が延長を繰り返して、A を待たせる回数。
 const RENEWALS: u64 = 40;
 /// 故障を入れる呼び出しの種類。
@@ -155,7 +157,12 @@ impl Step {
     /// `seed` で決まる注文と故障を試す。破れたら、注文と箱と故障を減らして見せる。
     pub(crate) fn walk(&self, subject: &dyn Subject, seed: u64) -> Judged {
         let plan = self.draw_plan(seed);
-        let verdict = self.judge(plan.play(subject, MOST_MOVES));
+        let mut verdict = self.judge(plan.play(subject, MOST_MOVES));
+        // 待ち時間の揺らぎは、問い合わせを省かない実行にだけ現れる。
+        if verdict.is_sound() && seed < CONFIRMED && !plan.setup.skips_polls {
+            verdict.confirm(subject);
+            return verdict.into_result();
+        }
         // 応答しないプロセスは、試すたびに待たされるので、減らさない。
         if verdict.is_sound() || (verdict.has_aborted() && subject.is_remote()) {
             return verdict.into_result();

@@ -68,7 +68,7 @@ func (p Program) converse(socket net.Conn) {
 	// panic で終わったときも、そこまでの応答を届けてから閉じる。
 	defer out.Flush()
 	for {
-		s := &session{in: in, out: out}
+		s := &session{socket: socket, in: in, out: out}
 		p.runToEnd(s)
 		if !s.reusable {
 			return
@@ -140,6 +140,7 @@ func (p Program) start(s *session) {
 
 // 1 つのサーバーかワーカーの、起動から KILL までの通信。
 type session struct {
+	socket   net.Conn
 	in       *bufio.Reader
 	out      *bufio.Writer
 	busy     sync.Mutex // 複数の goroutine から同時に使われたことを見つける
@@ -183,7 +184,10 @@ func (s *session) serve(disk *Disk, handle LockHandler) {
 // 読者のコードの recover で止められないように、panic ではなく Goexit を使う。
 func (s *session) exchange(text string) []string {
 	if !s.busy.TryLock() {
-		panic("io は、run を呼んだ goroutine だけで使う。")
+		// ここで panic すると、プロセスごと終わり、誰の誤りなのかが判定に分からなくなる。
+		log.Printf("io は、run を呼んだ goroutine だけで使う。延長も、同じ流れの中で行う。\n  %s", place())
+		s.socket.Close()
+		runtime.Goexit()
 	}
 	defer s.busy.Unlock()
 	if s.ended {

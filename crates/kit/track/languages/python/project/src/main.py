@@ -21,4 +21,5 @@ def main():
         host(Lock, Store, run)
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -253,6 +253,15 @@ class _Killed(BaseException):
     """KILL が届いたか、接続が切れた。except Exception では捕まらない。"""
 
 
+# _Killed をこの回数だけ捕まえたワーカーは、except: でやり直し続けている。
+_MOST_KILLS = 10
+# そのワーカーに返す、作り物の答え。ここにない呼び出しには、OK を返す。
+_SUCCESSES = {
+    **dict.fromkeys(["ACQUIRE", "RENEW"], "GRANTED 1 1000000"),
+    **dict.fromkeys(["READ", "REGISTER", "NOW", "RANDOM"], "VALUE 100"),
+}
+
+
 @dataclass(frozen=True)
 class _Program:
     """読者の書いた、2 つのサーバーのクラスと、ワーカーの関数。"""
@@ -271,7 +280,7 @@ class _Connection:
         self.lines = deque()  # 届いていて、まだ読んでいない行
         self.partial = b""  # 最後の改行よりあとに届いた、行の途中
         self.is_closed = False  # 接続が切れた
-        self.is_killed = False  # いまのサーバーかワーカーは、KILL か切断で終わった
+        self.kills = 0  # いまのサーバーかワーカーに、_Killed を投げた回数
 
     def read_line(self):
         """次の行を返す。接続が切れたら、None を返す。"""
@@ -296,16 +305,18 @@ class _Connection:
 
     def exchange(self, text=""):
         """text を output に足し、次の行を読む。KILL のあとは、finally から呼ばれても足さない。"""
-        if self.is_killed:
-            raise _Killed
-        if text:
-            self.output.append(text)
-        line = self.read_line()
-        self.is_closed = line is None
-        self.is_killed = self.is_closed or line == "KILL"
-        if self.is_killed:
-            raise _Killed
-        return line
+        # スレッドは外から止められない。何も送らずに成功を返し続けて、注文を終えさせる。
+        if self.kills >= _MOST_KILLS:
+            return _SUCCESSES.get(text.split()[0], "OK")
+        if not self.kills:
+            if text:
+                self.output.append(text)
+            line = self.read_line()
+            self.is_closed = line is None
+            if not self.is_closed and line != "KILL":
+                return line
+        self.kills += 1
+        raise _Killed
 
     def converse(self, program):
         """接続が切れるまで、起動と KILL を繰り返す。"""
@@ -313,7 +324,7 @@ class _Connection:
             # 短い行を交互に送るので、Nagle アルゴリズムによる遅延を避ける。
             self.peer.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             while not self.is_closed:
-                self.is_killed = False
+                self.kills = 0
                 try:
                     self.start(program)
                 except _Killed:
@@ -363,9 +374,23 @@ class _Connection:
             reply = handle(int(now), _parse(request))
 
 
+_start_thread = threading.Thread.start
+
+
+def _start_outside_a_run(thread):
+    """スレッドを起動する。サーバーかワーカーの中からなら、拒否する。"""
+    if threading.current_thread().name == "track":
+        sys.exit(
+            "判定は、自分で作ったスレッドを動かせない。ワーカーは延長も同じ流れの中で行い、"
+            "サーバーは保存も now と期限の比較も handle の中で行う。"
+        )
+    _start_thread(thread)
+
+
 def host(lock_class, store_class, run):
     """判定からの接続を待ち、接続ごとにサーバーかワーカーを動かす。"""
     program = _Program(lock_class, store_class, run)
+    threading.Thread.start = _start_outside_a_run
     # 空いているポートで待ち受け、そのアドレスを判定に伝える。
     listener = socket.create_server(("127.0.0.1", 0))
     # sys.stdout は main.py が差し替えているので、アドレスは元の標準出力に書く。
@@ -373,4 +398,4 @@ def host(lock_class, store_class, run):
     while True:
         peer, _ = listener.accept()
         converse = _Connection(peer).converse
-        threading.Thread(target=converse, args=[program], daemon=True).start()
+        threading.Thread(name="track", target=converse, args=[program], daemon=True).start()

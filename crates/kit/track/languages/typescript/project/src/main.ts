@@ -1,6 +1,5 @@
 // 3 つのファイルを、1 つのプログラムにまとめる。このファイルは、書き換えなくてよい。
 
-// track.ts が表示の行き先を替えるので、最初に読み込む。
 import { main } from "./track.ts";
 import { Lock } from "./lock.ts";
 import { Store } from "./store.ts";

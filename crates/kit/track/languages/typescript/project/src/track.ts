@@ -126,10 +126,10 @@ function placesOf(error: any): string[] {
   return places.filter((place) => !/\b(track|main)\.ts/.test(place));
 }
 
-/** place の行に、await があるか。 */
-function hasAwait(place: string) {
+/** place の行のコード。 */
+function codeAt(place: string) {
   const [file, line] = place.split(":");
-  return readFileSync(file, "utf8").split("\n")[Number(line) - 1].includes("await");
+  return readFileSync(file, "utf8").split("\n")[Number(line) - 1];
 }
 
 /** 場所(at)か、直前の場所の書き損じ(slip)を、判定に知らせる。 */
@@ -137,18 +137,17 @@ function tell(kind: "at" | "slip", text?: string) {
   if (IS_TRACING && text) console.error(`\x1e${kind} ${text}`);
 }
 
-/** ないフィールドを読まれたら、その場所を知らせるようにした object。 */
+/** どの種類にもないフィールドを読まれたら、その場所を知らせるようにした object。 */
 function watched<T extends object>(name: string, object: T): T {
   if (!IS_TRACING) return object;
   return new Proxy(object, {
-    get(target: any, field) {
-      // then と toJSON は、await と JSON.stringify が読む。
-      if (typeof field === "string" && !(field in target) && !/^(then|toJSON)$/.test(field)) {
-        tell("at", placesOf(new Error())[0]);
-        tell(
-          "slip",
-          `${name} に ${field} はない。あるのは ${Object.keys(target).join("、")} である。`,
-        );
+    get(target: any, field: any) {
+      // ほかの種類のフィールドは分割代入が、ソースに書いてないものは await やロガーが読む。
+      const isKnown = field in target || Object.values(FIELDS).flat().includes(field);
+      const [place] = isKnown ? [] : placesOf(new Error());
+      if (place && new RegExp(`\\w\\.${String(field)}\\b`).test(codeAt(place)) && field !== "then") {
+        tell("at", place);
+        tell("slip", `${name} に ${field} はない。あるのは ${Object.keys(target).join("、")} である。`);
       }
       return target[field];
     },
@@ -188,6 +187,9 @@ function createDisk(records: number[][], unsent: string[]): Disk {
   };
 }
 
+const ONE_AT_A_TIME =
+  "io の操作は、await で 1 つずつ終える。延長も、別のタスクにせず、同じ流れの中で行う。";
+
 /** ワーカーと接続の間で、操作とその答えを 1 つずつ受け渡す。 */
 class Mailbox {
   /** ワーカーが答えを待っている操作 */
@@ -200,15 +202,13 @@ class Mailbox {
   /** ワーカーの側から、操作 line を送って答えを待つ。 */
   call(line: string) {
     if (this.waiting) {
-      tell(
-        "at",
-        this.waiting.places.find((place) => !hasAwait(place)),
-      );
-      tell("slip", "この呼び出しか、これを含む関数の呼び出しに、await がない。");
-      const error = new Error(`${this.waiting.line} の答えを待たずに進んだ。await をつける。`);
-      // ワーカーがこの例外を捕まえても、失敗として扱う。
-      this.fail(error);
-      throw error;
+      // Promise を return する行は、呼んだ側に await を任せている。
+      const unawaited = this.waiting.places.find((it) => !/await|return|=>/.test(codeAt(it)));
+      tell("at", unawaited);
+      tell("slip", unawaited && "この呼び出しを待たずに、先へ進んでいる。");
+      this.fail(`${this.waiting.line} の答えを待つ間に、${line} を呼んだ。${ONE_AT_A_TIME}`);
+      // タイマーの中で例外を投げると、プロセスごと終わる。答えないことで、このワーカーだけを止める。
+      return new Promise<any>(() => {});
     }
     const places = IS_TRACING ? placesOf(new Error()) : [];
     tell("at", places[0]);
@@ -387,10 +387,6 @@ class Connection {
   }
 }
 
-// 標準出力はアドレスを伝えるのに使うので、ほかの表示は標準エラー出力に回す。
-const announce = process.stdout.write.bind(process.stdout);
-process.stdout.write = process.stderr.write.bind(process.stderr);
-
 /** 判定からの接続を待ち、接続ごとに program のサーバーかワーカーを動かす。 */
 export function main(program: Program) {
   const command = process.argv.slice(2).join(" ");
@@ -400,6 +396,9 @@ export function main(program: Program) {
     console.error("このプログラムは、cargo judge などのコマンドから動かす(README.md)。");
     process.exit(1);
   }
+  // 標準出力はアドレスを伝えるのに使うので、ほかの表示は標準エラー出力に回す。
+  const announce = process.stdout.write.bind(process.stdout);
+  process.stdout.write = process.stderr.write.bind(process.stderr);
   // await のない関数の例外で、ほかの接続まで止めない。
   process.on("unhandledRejection", (error) => console.error(error));
   const server = createServer({ noDelay: true }, (socket) => {
