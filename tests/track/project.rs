@@ -606,8 +606,8 @@ fn catching_up_replaces_only_what_fails_and_keeps_the_original() -> Result<()> {
 
     // 解答に替えても通らなければ、読者のファイルは元のままである。
     let before = project.read("src/worker.rs")?;
-    project.edit("main", "mod lock;", "mod lock; mod missing;")?;
-    project.cargo("catch-up 9", FAILS)?;
+    project.write("src/lock/mod.rs", "")?;
+    assert!(project.cargo("catch-up 9", FAILS)?.contains("src/lock/mod.rs"));
     assert_eq!(project.read("src/worker.rs")?, before);
     Ok(())
 }

@@ -57,7 +57,7 @@ impl Project {
     }
 
     /// ファイルを置く。
-    fn write(&self, name: &str, text: &str) -> Result<()> {
+    pub(super) fn write(&self, name: &str, text: &str) -> Result<()> {
         fs::create_dir_all(self.path(name).with_file_name(""))?;
         Ok(fs::write(self.path(name), text)?)
     }
@@ -163,6 +163,9 @@ fn watch_sees_a_save_whatever_the_timestamps() -> Result<()> {
     File::open(project.path(".saving"))?.set_modified(tomorrow)?;
     fs::rename(project.path(".saving"), project.path("src/lock.py"))?;
     watch.until("✓ 合格")?;
+    // 設定も、プログラムの一部である。
+    project.write(".env", "GRACE=500")?;
+    watch.until("== ステップ 2")?;
     Ok(())
 }
 
@@ -175,12 +178,6 @@ fn catching_up_changes_nothing_until_it_succeeds() -> Result<()> {
     project.write("src/servers/locks.py", &project.read("src/lock.py")?)?;
     fs::remove_file(project.path("src/lock.py"))?;
     project.edit("src/main.py", "from lock", "from servers.locks")?;
-
-    // main.py は解答の lock.py を読み込まないので、ステップ 6 には追いつけない。
-    let before = project.contents(".")?;
-    let printed = project.cargo("catch-up 6", FAILS)?;
-    assert!(printed.contains("src/main.py が、ひな型と違う"), "{printed}");
-    assert_eq!(project.contents(".")?, before);
 
     // 解答との組み合わせを試している途中で、止める。
     let slow = "        import time; time.sleep(4)\n        match request";
@@ -197,6 +194,11 @@ fn catching_up_changes_nothing_until_it_succeeds() -> Result<()> {
     // 修了課題のコピーにも、パッケージが入る。
     project.mark_passed(9)?;
     assert!(project.cargo("exam 2", FAILS)?.contains("✗ 修了課題 2"));
+
+    // main.py は解答の lock.py を読み込まないので、ステップ 6 では、それも戻す。
+    assert!(project.cargo("catch-up 6", SUCCEEDS)?.contains("main もひな型に戻した"));
+    assert!(project.read("attic/2/main.py")?.contains("servers.locks"));
+    assert!(project.path("src/servers/locks.py").exists());
     Ok(())
 }
 
@@ -247,6 +249,8 @@ fn weekly_go_may_be_split_renamed_and_tested() -> Result<()> {
     let test = "package main\nimport (\"testing\"; \"my-lock/internal/fake\")
         func TestBoth(t *testing.T) { go fake.Both() }";
     project.write("store_test.go", test)?;
+    // モジュールの名前も替える。
+    project.shell("perl -pi -e 's,my-lock,example.com/stock,g' go.mod *.go")?;
     project.cargo("judge 5", SUCCEEDS)?;
 
     // 解答と同じ名前を宣言するファイルを名指しし、言われたとおりにすれば追いつける。
@@ -256,13 +260,19 @@ fn weekly_go_may_be_split_renamed_and_tested() -> Result<()> {
     assert_eq!(project.contents(".")?, before);
     project.shell("mkdir attic && mv lockserver.go client.go attic")?;
     project.cargo("catch-up 6", SUCCEEDS)?;
-    project.shell("gofmt -w . && go vet ./... && go test ./...")?;
+    project
+        .shell("test -z \"$(gofmt -l .judge)\" && gofmt -w . && go vet ./... && go test ./...")?;
 
     // 修了課題のコピーは、自分のパッケージのコピーを使う。
-    project.edit("./worker.go", "import ", "import _ \"my-lock/internal/backoff\"\nimport ")?;
+    project.edit(
+        "./worker.go",
+        "import ",
+        "import _ \"example.com/stock/internal/backoff\"\nimport ",
+    )?;
     project.mark_passed(9)?;
     assert!(project.cargo("exam 2", FAILS)?.contains("✗ 修了課題 2"));
-    assert!(project.read("exam2/worker.go")?.contains("my-lock/exam2/internal/backoff"));
+    assert!(project.cargo("exam 1", FAILS)?.contains("まだ壊れていない"));
+    assert!(project.read("exam2/worker.go")?.contains("example.com/stock/exam2/internal/backoff"));
 
     project.edit("./worker.go", "internal/backoff", "internal/fake")?;
     let printed = project.cargo("judge 6", FAILS)?;

@@ -368,7 +368,8 @@ fn read_template(path: &Path) -> Result<String> {
     let text =
         fs::read_to_string(path).with_context(|| format!("{} を読めない", path.display()))?;
     let lines = text.lines().filter(|line| !line.contains(" ANCHOR"));
-    Ok(lines.flat_map(|line| [line, "\n"]).collect())
+    // 末尾の印の前には、gofmt が空の行を置いている。
+    Ok(format!("{}\n", Vec::from_iter(lines).join("\n").trim_end()))
 }
 
 /// ファイルの中身のうち、`mark` から後ろ。

@@ -5,6 +5,8 @@
 pub enum Cause {
     /// 応答しない
     Silent,
+    /// 同じ入力に、違う出力を返した
+    Unrepeatable,
     /// 空いているはずのロックを、貸さなかった
     Expiry,
     /// リクエストや応答を、その言語で書けていないか、見分けられていない
@@ -21,8 +23,8 @@ pub enum Cause {
 impl Cause {
     /// `Debug` で書いた名前を読む。
     pub(crate) fn named(name: &str) -> Cause {
-        use Cause::{Deadline, Expiry, Silent, Spelling, StaleClock};
-        let all = [Silent, Expiry, Spelling, Deadline, StaleClock];
+        use Cause::{Deadline, Expiry, Silent, Spelling, StaleClock, Unrepeatable};
+        let all = [Silent, Unrepeatable, Expiry, Spelling, Deadline, StaleClock];
         all.into_iter().find(|it| format!("{it:?}") == name).unwrap_or_default()
     }
 }

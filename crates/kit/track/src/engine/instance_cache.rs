@@ -8,7 +8,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::admin::ADMIN;
-use super::cause::Failure;
+use super::cause::{Cause, Failure};
 use super::event::{Client, Loss, Restart};
 use super::fingerprint;
 use super::instance::{Input, Instance, Output, Subject};
@@ -275,12 +275,12 @@ pub(crate) fn check_repeated(input: &Input, before: &Output, now: &Output) -> Re
 /// 同じ入力に、前は `before` を、今度は `now` を返した `who` について、原因と直し方を述べる。
 /// どの行のせいかは実行から分からないので、違った値そのものを手がかりにする。
 pub(crate) fn unrepeatable(who: &str, before: impl Display, now: String) -> Failure {
-    format!(
+    let sentence = format!(
         "{who}が、同じ入力に対して前と違う動きをした。\n  前: {before}\n  今: {now}\n\
          この違いを生む値を探す。乱数、本物の時計、プロセス ID は使えない。\n\
          グローバル変数やクラスの変数は、起動し直しても残るので、状態はフィールドに置く。\n\
          時刻は引数か io の now から、重ならない名前は io の unique から得る。\n\
          待ち時間を揺らすなら、ワーカーの名前をシードにした乱数を、注文ごとに作る。"
-    )
-    .into()
+    );
+    Failure { cause: Cause::Unrepeatable, sentence }
 }

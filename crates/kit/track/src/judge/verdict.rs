@@ -157,7 +157,6 @@ impl Verdict {
         }));
         // 繰り返せない実行の 1 行を指しても、原因には届かない。
         self.flaw = None;
-        self.flaw_cause = Cause::Other;
     }
 
     /// ✓ か ✗ で始まる、結末の 1 行。仕様から外れただけなら、矢印の文で足りるので `None`。

@@ -58,7 +58,8 @@ impl Process {
                 {
                     continue;
                 }
-                eprintln!("{line}");
+                // Node.js は、共有する出力をノンブロッキングにする。書けないログは、捨ててよい。
+                let _ = writeln!(io::stderr(), "{line}");
             }
         });
         receiver.recv_timeout(STARTUP).ok()

@@ -12,13 +12,14 @@ use track::judge::{LAST_PROGRAM_STEP, STEPS};
 use track::terminal::{ProgressLine, has_color, remedy, say};
 
 use crate::project::{Project, Result, SOLUTIONS};
-use crate::sources::FILES;
+use crate::sources::{FILES, with_own_module};
 use crate::{cache, next_action, server_steps};
 
 /// 解答との組み合わせを試す、プロジェクトのコピー。途中で止められても、読者のファイルは変わらない。
 const TRIAL: &str = ".judge/trial";
 /// 替えるファイルの組。[`FILES`] のすべての部分集合で、少ない順に試す。
-const CHOICES: [&[&str]; 8] = [
+/// 最後の組は、ファイルの名前を替えたプログラムのために、`main` もひな型に戻す。
+const CHOICES: [&[&str]; 9] = [
     &[],
     &["lock"],
     &["store"],
@@ -27,6 +28,7 @@ const CHOICES: [&[&str]; 8] = [
     &["lock", "worker"],
     &["store", "worker"],
     &FILES,
+    &["lock", "store", "worker", "main"],
 ];
 
 /// `cargo catch-up`。ステップ `step` に通るまで、ファイルを解答に替える。
@@ -75,6 +77,10 @@ fn replace_program(project: &Project, step: usize) -> Result<()> {
 
     match choice? {
         [] => report_nothing(step),
+        stems @ [.., "main"] => {
+            replace(step, &paths(project, stems))?;
+            say("main もひな型に戻したので、ほかの自分のファイルは、使われないまま残っている。");
+        }
         stems => replace(step, &paths(project, stems))?,
     }
     cache::advance(step)?;
@@ -89,7 +95,7 @@ fn find_choice(project: &Project, step: usize, root: &Path) -> Result<&'static [
         notice.advance(100 * tried / CHOICES.len());
         enter_trial(project, root)?;
         for file in paths(project, replaced) {
-            overwrite(&file, &solution(step, &file))?;
+            install(step, &file)?;
         }
         if paths(project, &FILES).iter().any(|file| is_outdated(step, file)) {
             continue;
@@ -97,19 +103,12 @@ fn find_choice(project: &Project, step: usize, root: &Path) -> Result<&'static [
         let Some(found) = find_obstacle(project, step)? else { return Ok(replaced) };
         obstacle = found;
     }
-    let main = project.sources.file("main");
-    let template = solution(0, main.as_ref());
-    let remedy = if is_solution(0, main.as_ref()) {
-        "上に名前の出た自分のファイルを attic へ移してから、やり直す。".to_owned()
-    } else {
-        format!(
-            "{main} が、ひな型と違う。これと、上に名前の出た自分のファイルを attic へ移し、\
-             {} を {main} にコピーしてから、やり直す。",
-            template.display()
-        )
-    };
-    Err(format!("{obstacle}\n\n3 つとも解答にしても通らないので、何も替えなかった。\n{remedy}")
-        .into())
+    Err(format!(
+        "{obstacle}\n\n解答に替えても通らないので、何も替えなかった。\n\
+         解答を入れるなら、上に名前の出た自分のファイルを attic へ移してから、やり直す。\n\
+         自分の構成のまま進むなら、{SOLUTIONS}/{step} を読んで書き写す。"
+    )
+    .into())
 }
 
 /// いまのファイルがステップ `step` に通らないなら、そのわけ。
@@ -152,7 +151,7 @@ fn mirror(from: &Path, to: &Path, source: &Path) -> io::Result<()> {
         if path.is_dir() && path.starts_with(source) && !source.join(".judge").exists() {
             mirror(&path, &copy, source)?;
         } else if path.is_file() {
-            overwrite(&copy, &path)?;
+            fs::copy(path, copy)?;
         } else {
             symlink(path, copy)?;
         }
@@ -163,9 +162,9 @@ fn mirror(from: &Path, to: &Path, source: &Path) -> io::Result<()> {
 /// `files` を、attic にコピーしてから、ステップ `step` の解答に替える。
 fn replace(step: usize, files: &[PathBuf]) -> Result<()> {
     let attic = back_up(files)?;
-    let originals = format!("元のファイルは {} にある。", attic.display());
+    let originals = format!("替える前にあったファイルは、{} にある。", attic.display());
     for file in files {
-        overwrite(file, &solution(step, file)).inspect_err(|_| say(&originals))?;
+        install(step, file).inspect_err(|_| say(&originals))?;
     }
     let mut names = Vec::new();
     for file in files {
@@ -179,9 +178,9 @@ fn replace(step: usize, files: &[PathBuf]) -> Result<()> {
     Ok(())
 }
 
-/// `file` の中身を、`source` のものにする。コピーと違い、更新時刻が進むので、エディターが気づく。
-fn overwrite(file: &Path, source: &Path) -> io::Result<()> {
-    fs::write(file, fs::read(source)?)
+/// `file` を、ステップ `step` の解答にする。コピーと違い、更新時刻が進むので、エディターが気づく。
+fn install(step: usize, file: &Path) -> io::Result<()> {
+    fs::write(file, with_own_module(fs::read_to_string(solution(step, file))?))
 }
 
 /// `lock` のような名前 `stems` の、ソースのファイル。

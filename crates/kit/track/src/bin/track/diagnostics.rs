@@ -57,6 +57,7 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
     ("go", &["out of range [-1]", "ecords"], NO_RECORDS),
     ("py", &["IndexError: ", "records"], NO_RECORDS),
     ("ts", &["undefined is not iterable", "records"], NO_RECORDS),
+    ("go", &["no Go files in"], "判定は、プロジェクトの直下の main パッケージをビルドする。"),
     ("go", &["entry in nil map"], "map は、使う前に make しておく。"),
     (
         "py",
@@ -74,7 +75,8 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
     (
         "py",
         &["ModuleNotFoundError: "],
-        "判定は、PATH にある python3 を使う。ライブラリを仮想環境に入れたのなら、先に有効にする。",
+        "自分のモジュールなら、from track import のように src の中から数える。\
+         ライブラリなら、入れた仮想環境を有効にしてから判定する。",
     ),
     (
         "ts",
@@ -89,7 +91,11 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
         "Node.js は、型を消すだけで実行する。コンストラクターの引数の private などは、\
          フィールドの宣言と代入に分け、enum は文字列の型にする。",
     ),
-    ("ts", &["Cannot find module"], "import には、\"./track.ts\" のように .ts まで書く。"),
+    (
+        "ts",
+        &["Cannot find module"],
+        "その名前のファイルはない。import には、\"./track.ts\" のように .ts まで書く。",
+    ),
     ("ts", &["Cannot find package"], "そのパッケージを、npm install で入れる。"),
     (
         "ts",
@@ -196,7 +202,7 @@ fn explain_cause(sources: &Sources, cause: Cause) -> String {
             let found = SPELLING.iter().find(|(extension, _)| *extension == language.extension);
             found.map(|(_, sentence)| format!("{sentence}\n")).unwrap_or_default()
         }
-        Cause::Other => String::new(),
+        Cause::Unrepeatable | Cause::Other => String::new(),
     }
 }
 

@@ -11,7 +11,7 @@ use track::process::Backend;
 /// ソースのファイルの拡張子。
 const CODE: [&str; 9] = ["rs", "go", "py", "ts", "mts", "cts", "js", "mjs", "cjs"];
 /// 依存や設定を書くファイルの拡張子。
-const SETTINGS: [&str; 3] = ["json", "toml", "mod"];
+const SETTINGS: [&str; 7] = ["json", "toml", "mod", "yaml", "yml", "ini", "env"];
 /// 読者のプログラムではないディレクトリ。
 const FOREIGN: [&str; 5] = ["__pycache__", "attic", "node_modules", "target", "vendor"];
 
@@ -30,12 +30,8 @@ pub(crate) fn of(paths: &[PathBuf]) -> u64 {
 ///
 /// どのファイルも、ほかのファイルの関数を呼べるので、ステップごとには分けない。
 pub(crate) fn sources() -> Vec<PathBuf> {
-    let has_extension =
-        |path: &Path, list: &[&str]| list.iter().any(|it| path.extension() == Some(it.as_ref()));
     let mut files = files();
-    files.retain(|it| {
-        it.starts_with("./src") || has_extension(it, &CODE) || has_extension(it, &SETTINGS)
-    });
+    files.retain(|it| it.starts_with("./src") || ends_in(it, &CODE) || ends_in(it, &SETTINGS));
     files.retain(|it| !it.ends_with(Backend::LUA) && !it.ends_with(Backend::SQL));
     files
 }
@@ -66,8 +62,13 @@ pub(crate) fn files() -> Vec<PathBuf> {
 /// `path` が、ツールの置いたものか。隠しファイル、エディターの控え、ログは、保存しなくても変わる。
 fn is_foreign(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let is_generated =
-        name.starts_with('.') || name.ends_with(['~', '#']) || name.ends_with(".log");
+    let is_hidden = name.starts_with('.') && name != ".env";
+    let is_generated = is_hidden || name.ends_with(['~', '#']) || ends_in(path, &["log", "jsonl"]);
     // Python の仮想環境は、名前が決まっていない。
     is_generated || FOREIGN.contains(&&*name) || path.join("pyvenv.cfg").exists()
+}
+
+/// `path` の最後の `.` からあとが、`extensions` のどれかか。
+fn ends_in(path: &Path, extensions: &[&str]) -> bool {
+    path.to_string_lossy().rsplit_once('.').is_some_and(|it| extensions.contains(&it.1))
 }

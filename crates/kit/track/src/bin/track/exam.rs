@@ -12,7 +12,7 @@ use track::process::SharedProcess;
 use track::terminal::say;
 
 use crate::project::{FailedStep, Project, Result, read_text, show};
-use crate::sources::{Sources, is_test};
+use crate::sources::{Sources, go_module, is_test, with_own_module};
 use crate::{cache, catch_up, next_action};
 
 /// 課題 1 のひな型。ステップ 9 までの解答を含むので、課題を始めるまでは見えないところに置く。
@@ -42,8 +42,8 @@ pub(crate) fn run(project: &Project, number: &str) -> Result<bool> {
 /// 同僚のワーカーを書き換えたか。
 fn is_rewritten(colleague: &Sources) -> bool {
     let original = Sources { directory: COLLEAGUE.into(), ..*colleague };
-    let code = |sources: &Sources| fs::read(sources.file("worker")).ok();
-    code(colleague) != code(&original)
+    let code = |sources: &Sources| fs::read_to_string(sources.file("worker")).ok();
+    code(colleague) != code(&original).map(with_own_module)
 }
 
 /// 課題 1。読者の書いた筋書きで、同僚のワーカーが帳簿を壊せば合格である。
@@ -55,7 +55,10 @@ fn break_the_books(project: &Project) -> Result<bool> {
     if !Path::new(directory).exists() {
         let files = Path::new(COLLEAGUE).read_dir()?.map(|entry| {
             let entry = entry?;
-            Ok((entry.file_name().into(), fs::read(entry.path())?))
+            Ok((
+                entry.file_name().into(),
+                with_own_module(fs::read_to_string(entry.path())?).into(),
+            ))
         });
         catch_up::create(directory.as_ref(), files)?;
         say(&format!(
@@ -146,10 +149,7 @@ fn copy_sources(project: &Project, directory: &str) -> Result<()> {
 
 /// Go のソース `bytes` が、自分のパッケージを、`directory` のコピーから読み込むようにする。
 fn with_own_packages(bytes: Vec<u8>, directory: &str) -> Vec<u8> {
-    let manifest = fs::read_to_string("go.mod").unwrap_or_default();
-    let Some(module) = manifest.lines().find_map(|it| it.strip_prefix("module ")) else {
-        return bytes;
-    };
+    let Some(module) = go_module() else { return bytes };
     let (original, copy) = (format!("\"{module}/"), format!("\"{module}/{directory}/"));
     let source = String::from_utf8_lossy(&bytes).replace(&original, &copy);
     source.replace(&format!("{copy}track\""), &format!("{original}track\"")).into()

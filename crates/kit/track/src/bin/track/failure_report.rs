@@ -136,8 +136,11 @@ pub(crate) fn annotate(
         ReplayNotes::follow(child, |line| lines.push(line))?
     };
     if !notes.is_same {
+        // 落ちたのでなければ、残っている出力は、ほかの実行のものである。
+        let is_crash = !matches!(printed.cause, Cause::Silent | Cause::Unrepeatable);
+        let output = if is_crash { &printed.reader_output } else { "\n" };
         return Ok((
-            printed.reader_output + &printed.timeline + &printed.ending,
+            format!("{output}{}{}", printed.timeline, printed.ending),
             ReplayNotes::default(),
         ));
     }

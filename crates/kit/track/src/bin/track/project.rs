@@ -155,6 +155,8 @@ impl Project {
             go.args([
                 "build",
                 "-buildvcs=false",
+                // GOFLAGS で切り詰められると、不合格の行を指せない。
+                "-trimpath=false",
                 "-o",
                 &program[0],
                 &format!("./{}", self.sources.directory),

@@ -43,7 +43,9 @@ impl Sources {
         let mut names = self.names();
         names.retain(|name| name.extension() == Some(self.language.extension.as_ref()));
         // `track` は、判定と通信するひな型のコードである。
-        names.retain(|name| !is_test(name) && !name.with_extension("").starts_with("track"));
+        names.retain(|name| {
+            !is_test(name) && !name.with_extension("").iter().any(|it| it == "track")
+        });
         let directory = Path::new(self.directory.trim_start_matches('.'));
         names.iter().map(|name| directory.join(name)).collect()
     }
@@ -71,4 +73,16 @@ pub(crate) fn is_test(name: &Path) -> bool {
     let name = name.to_string_lossy();
     let mut words = name.split(['/', '_', '.', '-']);
     words.any(|word| word.starts_with("test") || word == "conftest" || word == "spec")
+}
+
+/// Go のプロジェクトなら、そのモジュールの名前。読者は、ひな型のものから替えてよい。
+pub(crate) fn go_module() -> Option<String> {
+    let manifest = fs::read_to_string("go.mod").ok()?;
+    manifest.lines().find_map(|it| it.strip_prefix("module ")).map(str::to_owned)
+}
+
+/// 解答のソース `source` が、読者のモジュールから `track` を読み込むようにする。
+pub(crate) fn with_own_module(source: String) -> String {
+    let Some(module) = go_module() else { return source };
+    source.replace("my-lock/track", &format!("{module}/track"))
 }

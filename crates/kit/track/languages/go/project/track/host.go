@@ -1,5 +1,6 @@
 // 判定との通信。1 つのプロセスの中で、サーバーとワーカーを何度も起動する。
 
+//nolint:errcheck // 通信のエラーは、続く読み取りの失敗で分かる。
 package track
 
 import (
@@ -28,13 +29,8 @@ type Program struct {
 	Worker func(io *IO, name string, order Order)
 }
 
-// 標準出力はアドレスを伝えるのに使うので、ほかの表示は標準エラー出力に回す。
-var stdout = os.Stdout
-
-func init() {
-	os.Stdout = os.Stderr
-	log.SetFlags(0)
-}
+// 元の標準出力。捨てると、ガベージコレクションが閉じてしまう。
+var stdout os.File //nolint:unused
 
 // Main は、判定からの接続を待ち、接続ごとに p のサーバーかワーカーを動かす。
 func Main(p Program) {
@@ -50,7 +46,11 @@ func Main(p Program) {
 	if err != nil {
 		log.Fatal(err)
 	}
-	fmt.Fprintln(stdout, listener.Addr())
+	fmt.Println(listener.Addr())
+	// ほかの表示は、標準エラー出力に回す。中身を替えれば、先に作られたロガーの行き先も替わる。
+	stdout = *os.Stdout
+	*os.Stdout = *os.Stderr
+	log.SetFlags(0)
 	for {
 		socket, err := listener.Accept()
 		if err != nil {
@@ -111,7 +111,7 @@ func place() string {
 	for depth := 0; ; depth++ {
 		_, file, line, ok := runtime.Caller(depth)
 		path, _ := filepath.Rel(root, file)
-		if !ok || filepath.IsLocal(path) && filepath.Dir(path) != "track" {
+		if !ok || filepath.IsLocal(path) && filepath.Base(filepath.Dir(path)) != "track" {
 			return fmt.Sprintf("%s:%d", path, line)
 		}
 	}

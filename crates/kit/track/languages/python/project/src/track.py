@@ -217,8 +217,8 @@ def _parse(line):
         return None
     head, *words = line.split()
     kind = _KINDS[head]
-    # フィールドの型(int か str)を、そのまま変換の関数として使う。
-    values = [field.type(word) for field, word in zip(fields(kind), words)]
+    texts = ("name", "holder")
+    values = [word if it.name in texts else int(word) for it, word in zip(fields(kind), words)]
     return kind(*values)
 
 
@@ -329,7 +329,7 @@ class _Connection:
                     self.start(program)
                 except _Killed:
                     continue
-                except BaseException as error:
+                except BaseException as error:  # noqa: BLE001
                     # 読者のコードの例外は、sys.exit も含めて表示し、この接続だけを閉じる。
                     places = _places(traceback.extract_tb(error.__traceback__))
                     print(f"{type(error).__name__}: {error}", *places[:5], sep="\n  ")

@@ -187,6 +187,7 @@ function createDisk(records: number[][], unsent: string[]): Disk {
   };
 }
 
+const WHERE_TO_LOOK = "try の中の return、forEach、Promise.all も、終わるのを待たずに先へ進む。";
 const ONE_AT_A_TIME =
   "io の操作は、await で 1 つずつ終える。延長も、別のタスクにせず、同じ流れの中で行う。";
 
@@ -204,8 +205,8 @@ class Mailbox {
     if (this.waiting) {
       // Promise を return する行は、呼んだ側に await を任せている。
       const unawaited = this.waiting.places.find((it) => !/await|return|=>/.test(codeAt(it)));
-      tell("at", unawaited);
-      tell("slip", unawaited && "この呼び出しを待たずに、先へ進んでいる。");
+      tell("at", unawaited ?? "不明");
+      tell("slip", unawaited ? "この呼び出しを待たずに、先へ進んでいる。" : WHERE_TO_LOOK);
       this.fail(`${this.waiting.line} の答えを待つ間に、${line} を呼んだ。${ONE_AT_A_TIME}`);
       // タイマーの中で例外を投げると、プロセスごと終わる。答えないことで、このワーカーだけを止める。
       return new Promise<any>(() => {});
@@ -399,6 +400,8 @@ export function main(program: Program) {
   // 標準出力はアドレスを伝えるのに使うので、ほかの表示は標準エラー出力に回す。
   const announce = process.stdout.write.bind(process.stdout);
   process.stdout.write = process.stderr.write.bind(process.stderr);
+  // この出力は判定と共有している。ノンブロッキングのままだと、ログであふれたときに判定が書けない。
+  (process.stderr as any)._handle?.setBlocking?.(true);
   // await のない関数の例外で、ほかの接続まで止めない。
   process.on("unhandledRejection", (error) => console.error(error));
   const server = createServer({ noDelay: true }, (socket) => {
