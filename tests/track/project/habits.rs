@@ -15,6 +15,7 @@ use tests::root;
 use super::{FAILS, Project, SUCCEEDS, in_the_book};
 
 /// 動かしたままのコマンド。捨てると、端末の Ctrl-C と同じように止まる。
+/// バックグラウンドで始めたテストでは SIGINT が無視されるので、SIGTERM を送る。
 struct Running {
     child: Child,
     lines: Lines<BufReader<ChildStdout>>,
@@ -36,7 +37,7 @@ impl Running {
 
 impl Drop for Running {
     fn drop(&mut self) {
-        let interrupt = format!("kill -s INT -- -{}", self.child.id());
+        let interrupt = format!("kill -s TERM -- -{}", self.child.id());
         let _ = Command::new("sh").args(["-c", &interrupt]).status();
         let _ = self.child.wait();
     }
@@ -50,7 +51,7 @@ impl Project {
             command.stdin(Stdio::null()).stdout(Stdio::piped()).process_group(0).spawn()?;
         let lines = BufReader::new(child.stdout.take().context("出力がない")?).lines();
         let mut timer = Command::new("sh");
-        timer.args(["-c", &format!("sleep 600; kill -s INT -- -{}", child.id())]);
+        timer.args(["-c", &format!("sleep 600; kill -s TERM -- -{}", child.id())]);
         let mut timer = timer.stdout(Stdio::null()).process_group(child.id() as i32).spawn()?;
         thread::spawn(move || timer.wait());
         Ok(Running { child, lines })
@@ -196,7 +197,10 @@ fn catching_up_changes_nothing_until_it_succeeds() -> Result<()> {
     assert!(project.cargo("exam 2", FAILS)?.contains("✗ 修了課題 2"));
 
     // main.py は解答の lock.py を読み込まないので、ステップ 6 では、それも戻す。
-    assert!(project.cargo("catch-up 6", SUCCEEDS)?.contains("main もひな型に戻した"));
+    let printed = project.cargo("catch-up 6", SUCCEEDS)?;
+    assert!(printed.contains("main もひな型に戻した"), "{printed}");
+    // 前にステップ 9 まで通っていても、いまのファイルは、ステップ 6 の解答である。
+    assert!(printed.contains("ステップ 7 である"), "{printed}");
     assert!(project.read("attic/2/main.py")?.contains("servers.locks"));
     assert!(project.path("src/servers/locks.py").exists());
     Ok(())
@@ -253,6 +257,13 @@ fn weekly_go_may_be_split_renamed_and_tested() -> Result<()> {
     project.shell("perl -pi -e 's,my-lock,example.com/stock,g' go.mod *.go")?;
     project.cargo("judge 5", SUCCEEDS)?;
 
+    // 既定のロガーを替えても、判定の知らせは、読者のログに混ざらない。
+    let logger = "package main\nimport (\"log/slog\"; \"os\")
+        func init() { slog.SetDefault(slog.New(slog.NewJSONHandler(os.Stdout, nil))) }";
+    project.write("logger.go", logger)?;
+    let printed = project.cargo("judge 6", FAILS)?;
+    assert!(printed.contains("✗ ステップ 6") && !printed.contains("u001e"), "{printed}");
+
     // 解答と同じ名前を宣言するファイルを名指しし、言われたとおりにすれば追いつける。
     let before = project.contents(".")?;
     let printed = project.cargo("catch-up 6", FAILS)?;
@@ -297,7 +308,25 @@ fn weekly_typescript_may_log_the_time_and_be_tested() -> Result<()> {
         test('second', () => assert(Store));";
     project.write("src/store.test.ts", test)?;
     assert!(project.shell("node --test")?.contains("pass 2"));
+    // 書き込み先を開き終える前に終了すると、例外を投げるロガー。
+    let logger = "import { open } from 'node:fs';
+        let isOpen = false;
+        open('app.log', 'a', () => { isOpen = true; });
+        process.on('exit', () => { if (!isOpen) throw new Error('not ready'); });";
+    project.write("src/logger.ts", logger)?;
+    project.edit(
+        "./package.json",
+        "\"type\"",
+        "\"imports\": { \"#app/*\": \"./src/*\" }, \"type\"",
+    )?;
+    project.edit("src/worker.ts", "import type", "import '#app/logger.ts';\nimport type")?;
     project.cargo("judge 3", SUCCEEDS)?;
+
+    // 修了課題のコピーは、別名で読み込むファイルも、コピーのものを使う。
+    project.mark_passed(9)?;
+    project.cargo("exam 2", FAILS)?;
+    project.write("exam2/logger.ts", "throw new Error('コピーのほう');")?;
+    assert!(project.cargo("exam 2", FAILS)?.contains("コピーのほう"));
 
     project.write(
         "src/util.ts",

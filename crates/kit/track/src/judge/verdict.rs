@@ -91,9 +91,8 @@ impl Verdict {
         let spoiled = self.trace.harm(RUNNING_BOOKS).filter(|_| properties.has(Property::Books));
         let Some((index, harm)) = spoiled.or_else(|| self.trace.harm(RESPONSIVE)) else { return };
         let events = &mut self.trace.events;
-        let Some(Stall { blame, again, cause }) = stall::find(events, events[index].client) else {
-            return;
-        };
+        let stall = stall::find(events, events[index].client, harm.is_endless());
+        let Some(Stall { blame, again, cause }) = stall else { return };
         let end = if harm.is_endless() { again } else { index };
         events.truncate(end + 1);
         if blame.0 <= end {

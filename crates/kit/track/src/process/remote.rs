@@ -84,7 +84,8 @@ pub(super) fn launch(words: &[String]) -> Result<(Process, SocketAddr), String> 
     command.args(arguments).arg("host");
     let mut process = Process::spawn(&mut command)
         .map_err(|error| format!("`{}` を起動できない({error})。", words.join(" ")))?;
-    let silent = "プログラムが待ち受けない。上にエラーがなければ、アドレスの表示を確かめる。";
+    let silent = "プログラムが待ち受けない。上にエラーがなければ、アドレスの表示を確かめる。\
+        判定は 2 つを同時に動かすことがあるので、決まったポートを開いてはいけない。";
     let address = process.address().ok_or(silent)?;
     Ok((process, address))
 }

@@ -75,15 +75,18 @@ fn replace_program(project: &Project, step: usize) -> Result<()> {
     // 消せなくても、次に試すときに消す。
     let _ = fs::remove_dir_all(TRIAL);
 
-    match choice? {
-        [] => report_nothing(step),
-        stems @ [.., "main"] => {
-            replace(step, &paths(project, stems))?;
-            say("main もひな型に戻したので、ほかの自分のファイルは、使われないまま残っている。");
-        }
-        stems => replace(step, &paths(project, stems))?,
+    let stems = choice?;
+    if stems.is_empty() {
+        report_nothing(step);
+        cache::advance(step)?;
+    } else {
+        replace(step, &paths(project, stems))?;
+        // 先のステップで足したものは、替えたファイルと一緒に attic へ移った。
+        cache::set_furthest(step)?;
     }
-    cache::advance(step)?;
+    if stems.contains(&"main") {
+        say("main もひな型に戻したので、ほかの自分のファイルは、使われないまま残っている。");
+    }
     Ok(cache::set_failing(None)?)
 }
 

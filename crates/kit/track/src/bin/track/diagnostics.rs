@@ -37,7 +37,7 @@ const NO_AWAIT: &str = ".await か async を忘れていないか。io の操作
     それを使う関数は async fn にして、呼ぶ側にも .await をつける。";
 const NO_SELF: &str = "定義が残っているかを確かめる。属性かメソッドなら、self. をつける。";
 const REAL_TIME: &str =
-    "本物の時計やタイマーは、判定の時計と合わないので、ログのほかには使えない。";
+    "ソースにある本物の時計やタイマーは、ログのためならよいが、判定の時計とは合わない。";
 const USE_NOW: &str = "期限に使う時刻は、io の now で読む。";
 const WORKER_WAITS: &str =
     "ワーカーは、io の sleep で待つ。リトライのライブラリにも、待つ関数として渡す。";
@@ -210,7 +210,7 @@ fn explain_cause(sources: &Sources, cause: Cause) -> String {
 pub(crate) fn explain_silence(sources: &Sources) -> String {
     let places = real_waits(sources);
     format!(
-        "終わらないループがあるか、本物の時間で待っている。待っているのなら、次のように直す。\n\
+        "終わらないループかデッドロックがあるか、本物の時間で待っている。待っているのなら、次のように直す。\n\
          {WORKER_WAITS}\n{SERVER_WAITS}\n{places}"
     )
 }

@@ -31,7 +31,9 @@ pub(crate) fn of(paths: &[PathBuf]) -> u64 {
 /// どのファイルも、ほかのファイルの関数を呼べるので、ステップごとには分けない。
 pub(crate) fn sources() -> Vec<PathBuf> {
     let mut files = files();
-    files.retain(|it| it.starts_with("./src") || ends_in(it, &CODE) || ends_in(it, &SETTINGS));
+    // JSON で書くログは、設定ではない。
+    let is_setting = |it: &Path| ends_in(it, &SETTINGS) && !it.starts_with("./logs");
+    files.retain(|it| it.starts_with("./src") || ends_in(it, &CODE) || is_setting(it));
     files.retain(|it| !it.ends_with(Backend::LUA) && !it.ends_with(Backend::SQL));
     files
 }

@@ -140,7 +140,10 @@ fn copy_sources(project: &Project, directory: &str) -> Result<()> {
         let bytes = fs::read(Path::new(from).join(&name))?;
         Ok((name, with_own_packages(bytes, directory)))
     });
-    catch_up::create(directory.as_ref(), files)?;
+    // Node.js は、`#lib/*` のような別名を、いちばん近い package.json で解決する。
+    let aliases = fs::read_to_string("package.json").ok().filter(|it| it.contains("\"imports\""));
+    let manifest = aliases.map(|it| Ok(("package.json".into(), it.replace("./src/", "./").into())));
+    catch_up::create(directory.as_ref(), files.chain(manifest))?;
     say(&format!(
         "いまのプログラムを {directory} にコピーした。この課題では、そちらを書き換える。"
     ));

@@ -20,8 +20,8 @@ pub(crate) struct Stall {
     pub(crate) cause: Cause,
 }
 
-/// `client` が入った繰り返し。
-pub(crate) fn find(events: &[Event], client: Client) -> Option<Stall> {
+/// `client` が入った繰り返し。`is_endless` でなければ、ワーカーは途中で異常終了している。
+pub(crate) fn find(events: &[Event], client: Client, is_endless: bool) -> Option<Stall> {
     // 故障のせいでやり直すのは正しいので、故障がやんでからの、いまの注文の呼び出しだけを見る。
     let start = events.iter().rposition(|event| match event.what {
         EventKind::Exchanged(exchange) => exchange.delivery != Delivery::Prompt,
@@ -31,7 +31,8 @@ pub(crate) fn find(events: &[Event], client: Client) -> Option<Stall> {
     })?;
     let own = events.iter().enumerate().skip(start + 1).filter(|(_, it)| it.client == client);
     let calls: Vec<IndexedCall> = own.filter_map(|(at, it)| Some((at, it.exchange()?))).collect();
-    repeated_retry(&calls).or_else(|| idling(&calls))
+    // 順番を待つうちにあきらめたワーカーは、ループを抜けている。
+    repeated_retry(&calls).or(idling(&calls).filter(|_| is_endless))
 }
 
 /// 注文を先へ進める呼び出しか。時計を読むこと、解放、順番待ちは、そうではない。

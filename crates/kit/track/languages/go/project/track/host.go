@@ -101,7 +101,8 @@ var isTracing = os.Getenv("MY_LOCK_TRACE") != ""
 
 func tellPlace() {
 	if isTracing {
-		log.Printf("\x1eat %s", place())
+		// log の行き先と書式は、読者の slog.SetDefault で変わる。
+		fmt.Fprintf(os.Stderr, "\x1eat %s\n", place())
 	}
 }
 
@@ -111,7 +112,8 @@ func place() string {
 	for depth := 0; ; depth++ {
 		_, file, line, ok := runtime.Caller(depth)
 		path, _ := filepath.Rel(root, file)
-		if !ok || filepath.IsLocal(path) && filepath.Base(filepath.Dir(path)) != "track" {
+		isForeign := filepath.Base(filepath.Dir(path)) == "track" || strings.HasPrefix(path, "vendor/")
+		if !ok || filepath.IsLocal(path) && !isForeign {
 			return fmt.Sprintf("%s:%d", path, line)
 		}
 	}

@@ -329,7 +329,7 @@ class _Connection:
                     self.start(program)
                 except _Killed:
                     continue
-                except BaseException as error:  # noqa: BLE001
+                except BaseException as error:
                     # 読者のコードの例外は、sys.exit も含めて表示し、この接続だけを閉じる。
                     places = _places(traceback.extract_tb(error.__traceback__))
                     print(f"{type(error).__name__}: {error}", *places[:5], sep="\n  ")

@@ -1,6 +1,7 @@
 // リクエストと応答の型と、判定との通信。このファイルは、書き換えなくてよい。
 //
 // 時刻と時間の単位は、ミリ秒である。まだ使わない数には、0 を入れる。
+/* eslint-disable */
 
 import { readFileSync } from "node:fs";
 import { type AddressInfo, type Socket, createServer } from "node:net";
@@ -145,9 +146,16 @@ function watched<T extends object>(name: string, object: T): T {
       // ほかの種類のフィールドは分割代入が、ソースに書いてないものは await やロガーが読む。
       const isKnown = field in target || Object.values(FIELDS).flat().includes(field);
       const [place] = isKnown ? [] : placesOf(new Error());
-      if (place && new RegExp(`\\w\\.${String(field)}\\b`).test(codeAt(place)) && field !== "then") {
+      if (
+        place &&
+        new RegExp(`\\w\\.${String(field)}\\b`).test(codeAt(place)) &&
+        field !== "then"
+      ) {
         tell("at", place);
-        tell("slip", `${name} に ${field} はない。あるのは ${Object.keys(target).join("、")} である。`);
+        tell(
+          "slip",
+          `${name} に ${field} はない。あるのは ${Object.keys(target).join("、")} である。`,
+        );
       }
       return target[field];
     },
@@ -392,7 +400,8 @@ class Connection {
 export function main(program: Program) {
   const command = process.argv.slice(2).join(" ");
   // check は、読者のファイルを読み込めることだけを確かめる。
-  if (command === "check") process.exit();
+  // すぐに終えると、ファイルを開きかけのロガーが例外を投げる。
+  if (command === "check") return void setTimeout(process.exit, 1000).unref();
   if (command !== "host") {
     console.error("このプログラムは、cargo judge などのコマンドから動かす(README.md)。");
     process.exit(1);
