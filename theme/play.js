@@ -209,7 +209,7 @@
   }
 
   /** 一度に並べる列の数の上限。 */
-  const MOST_COLUMNS = { narrow: 3, wide: 6 };
+  const MOST_COLUMNS = { narrow: 4, wide: 6 };
   /** 列がこれより少なくても、この数の列があるときの幅にして、ボタンを広げすぎない。 */
   const LEAST_COLUMNS = 3;
 
@@ -327,7 +327,7 @@
       return tab;
     }
 
-    /** 列を並べる。画面に入る数を超えたら、タブで選んだ 1 列だけを見せる。 */
+    /** 列を並べる。画面に入る数を超えたら、図にレーンのあるものは、タブで選んだ 1 列だけを見せる。 */
     show() {
       const { picker, columns, details, lanes } = this;
       // 図にレーンのないものは、最後に置く。
@@ -336,12 +336,17 @@
       const mostColumns = narrowScreen.matches ? MOST_COLUMNS.narrow : MOST_COLUMNS.wide;
       const isPicking = actors.length > mostColumns;
 
+      // 時間を進める手は、どのタブを選んでいても見せる。
+      const tabbed = isPicking ? actors.filter((who) => lanes.includes(who)) : [];
+
       // 選んであるものに打てる手がなければ、手のある最初のものを選ぶ。
-      if (this.movesOf(this.pickedActor).length === 0) {
-        this.pickedActor = actors.find((who) => this.movesOf(who).length > 0);
+      if (!tabbed.includes(this.pickedActor) || this.movesOf(this.pickedActor).length === 0) {
+        this.pickedActor = tabbed.find((who) => this.movesOf(who).length > 0);
       }
-      const tabs = isPicking ? actors.map((who) => this.makeTab(who)) : [];
-      const visibleActors = actors.filter((who) => !isPicking || who === this.pickedActor);
+      const tabs = tabbed.map((who) => this.makeTab(who));
+      const visibleActors = actors.filter(
+        (who) => !tabbed.includes(who) || who === this.pickedActor,
+      );
 
       picker.replaceChildren(...tabs);
       columns.replaceChildren(...visibleActors.map((who) => this.makeColumn(who)));

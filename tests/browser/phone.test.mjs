@@ -88,3 +88,26 @@ scenario(
     await assertAccessible(page, "#fig-lease-heartbeat");
   },
 );
+
+scenario(
+  "時間を進める手は、どのパズルでもタブの後ろに隠れない",
+  screenOf(390, 664),
+  async (page) => {
+    let waits = 0;
+    for (const level of levels.filter(({ role }) => role === "attack")) {
+      const [{ keys }] = level.designs;
+      const index = keys.findIndex((key) => /^(wait|tick)/.test(key));
+      if (index < 0) continue;
+      const box = await openLevel(page, level, `${level.id}/${keys.slice(0, index).join(".")}`);
+      await waitForStep(box, index);
+      const clock = box.locator(`[data-keys~="${keys[index]}"]`);
+      assert.ok(await clock.isVisible(), level.id);
+      for (const tab of await box.locator(".level-tab").all()) {
+        await tab.click();
+        assert.ok(await clock.isVisible(), level.id);
+      }
+      waits += 1;
+    }
+    assert.ok(waits >= 6);
+  },
+);

@@ -335,10 +335,13 @@ fn the_same_worker_runs_on_redis_and_the_script_gets_a_card() -> Result<()> {
     assert!(printed.contains("redis.lua:8") && printed.contains("nil でなく false"), "{printed}");
     project.solve(10)?;
     // 応答が正しければ、成績表が合否を決める。lockcheck は、必ず通るか必ず落ちる偽物に替える。
+    let card = "✗ 保証\\n       0 ms  A の取得\\n  起きたこと: 失った。\\n  縮小\\n\\n未実施\\n";
     for (code, is_ok) in [(0, SUCCEEDS), (1, FAILS)] {
-        project.fake("lockcheck", &format!("echo 未実施; exit {code}"))?;
-        // 成績表を見せるのは、不合格のときだけである。
-        assert_eq!(project.cargo("judge 10", is_ok)?.contains("未実施"), !is_ok);
+        project.fake("lockcheck", &format!("printf '{card}'; exit {code}"))?;
+        // 不合格は、違反の履歴で終える。
+        let printed = project.cargo("judge 10", is_ok)?;
+        assert_eq!(printed.contains("A の取得\n  起きたこと: 失った。\n\nステップ 10"), !is_ok);
+        assert!(!printed.contains("未実施"), "{printed}");
     }
     Ok(())
 }

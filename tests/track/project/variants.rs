@@ -8,7 +8,7 @@ use tests::root;
 use track::judge::{LAST_PROGRAM_STEP, STEPS};
 use track::language::{Language, RUST};
 
-use super::{Project, SUCCEEDS};
+use super::{FAILS, Project, SUCCEEDS};
 
 struct Variant {
     /// 「正か誤 ステップ 説明」に、「 → 判定の文の一部」が続く。正答では省ける
@@ -105,5 +105,44 @@ fn weekly_wrong_solutions_fail_and_unusual_right_ones_pass() -> Result<()> {
         let arrow = printed.lines().find(|line| number.is_some() && line.contains('↑'));
         ensure!(arrow.unwrap_or(&printed).contains(named.unwrap_or("✓")), "{head}\n{printed}");
     }
+    Ok(())
+}
+
+#[test]
+#[ignore = "PostgreSQL で 1 つずつ判定する"]
+fn weekly_step_11_agrees_with_psql_on_mixtures() -> Result<()> {
+    let project = Project::in_language("python")?;
+    let solution = project.read(".judge/solutions/11/postgres.sql")?;
+    let (rest, _) = solution.split_once("\n-- APPLY\n").context("APPLY がない")?;
+    for mixture in include_str!("../mixtures.txt").split("\n== ").skip(1) {
+        let (head, apply) = mixture.split_once('\n').context("SQL がない")?;
+        project.write("src/postgres.sql", &format!("{rest}\n-- APPLY\n{apply}"))?;
+        let printed = project.cargo("judge 11", head.starts_with('正')).context(head)?;
+        ensure!(!printed.contains("postgres.sql:"), "書き損じで落ちている: {head}\n{printed}");
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "PostgreSQL を使う"]
+fn weekly_advisory_locks_are_told_that_the_other_writer_takes_none() -> Result<()> {
+    let project = Project::in_language("python")?;
+    let solution = project.read(".judge/solutions/11/postgres.sql")?;
+    let (head, rest) = solution.split_once("\n-- RENEW\n").context("RENEW がない")?;
+    let (_, rest) = rest.split_once("\n-- RELEASE\n").context("RELEASE がない")?;
+    let lock = "SELECT pg_advisory_xact_lock(1);";
+    let renew = "SELECT 'REFUSED' FROM leases WHERE holder IS DISTINCT FROM :holder
+          OR token <> :token OR expires_at <= clock_timestamp();
+        UPDATE leases SET expires_at = clock_timestamp() + :ms * INTERVAL '1 ms'
+        RETURNING 'GRANTED', token, :ms;";
+    let (release, store) = rest.split_once("\n-- READ\n").context("READ がない")?;
+    let (schema, acquire) = head.split_once("\n-- ACQUIRE\n").context("ACQUIRE がない")?;
+    let mut sql = schema.to_owned();
+    for (verb, body) in [("ACQUIRE", acquire), ("RENEW", renew), ("RELEASE", release)] {
+        sql += &format!("\n-- {verb}\nBEGIN; {lock}\n{body}\nCOMMIT;");
+    }
+    project.write("src/postgres.sql", &format!("{sql}\n-- READ\n{store}"))?;
+    let printed = project.cargo("judge 11", FAILS)?;
+    ensure!(printed.contains("勧告的ロックを取らずに") && !printed.contains("now()"), "{printed}");
     Ok(())
 }

@@ -10,8 +10,8 @@ const SLACK: i64 = 2;
 
 const DRIFT: &str =
     "ロックサービスの時計が速く、自分の時計が遅いと、失効したリースで在庫を書き換えてしまう。";
-const TRUNCATED: &str =
-    "ロックサービスが値の変わる寸前に時計を読むと、処理をやめる直前に失効し、二重取得が起きうる。";
+const TRUNCATED: &str = "割り算の端数か、ロックサービスが値の変わる寸前に時計を読む分のために、\
+    処理をやめる直前に失効し、二重取得が起きうる。";
 const SHORT: &str = "マージンが大きすぎるので、まだ安全に使えるのに注文の処理をやめてしまう。";
 
 /// 答えを確かめる。
@@ -21,11 +21,13 @@ pub fn check(usable: fn(i64, i64) -> i64) -> Verdict {
             // サービスの速い時計が `length` 進む間に、自分の遅い時計が進む長さ。
             let slowed = |length| length * (MILLION - ppm) / (MILLION + ppm);
             let mut case = case!(length, ppm);
-            match case.ask(|| usable(length, ppm))?.max(0) {
-                given if given > slowed(length) => return case.fail(DRIFT),
-                given if given > slowed(length - 1) => return case.fail(TRUNCATED),
-                given if given + SLACK < slowed(length - 1) => return case.fail(SHORT),
-                _ => {}
+            let excess = case.ask(|| usable(length, ppm))?.max(0) - slowed(length - 1);
+            if excess > 0 {
+                let harm = if excess > SLACK { DRIFT } else { TRUNCATED };
+                return case.fail(&format!("{excess} ミリ秒長い。{harm}"));
+            }
+            if excess < -SLACK {
+                return case.fail(&format!("最大の長さより {} ミリ秒短い。{SHORT}", -excess));
             }
         }
     }

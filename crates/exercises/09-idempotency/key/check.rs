@@ -1,7 +1,8 @@
 //! 送り方だけを変えてもキーが変わらず、違う処理のキーが重ならないことを確かめる。
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::fmt;
+use std::iter::successors;
 
 use crate::Verdict;
 use crate::judge::{Case, tuples};
@@ -58,7 +59,14 @@ pub fn check(key: fn(&Attempt) -> String) -> Verdict {
     let mut seen: HashMap<String, Case> = HashMap::new();
     // 区切らずにつなぐと重なる組(1 と 11、11 と 1)と、型の端を含める。
     let numbers = [1, 11, 2, 0, 10, 101, 1_001, (1 << 32) + 1, u64::MAX - 1, u64::MAX];
-    for [order, part] in tuples(&numbers) {
+    let mut pairs = tuples(&numbers);
+    // 0 で埋めた幅を超える数は、隣の欄へはみ出す。1 だけの並びを、どの桁でも分けてみる。
+    for radix in [10, 16] {
+        let ones = successors(Some(1_u64), |it| it.checked_mul(radix)?.checked_add(1));
+        pairs.extend(tuples::<_, 2>(&Vec::from_iter(ones)));
+    }
+    let mut tried = HashSet::new();
+    for [order, part] in pairs.into_iter().filter(|pair| tried.insert(*pair)) {
         for kind in [Kind::Charge, Kind::Refund] {
             let first =
                 Attempt { server: "A".into(), token: 1, tries: 0, order, part, kind, yen: 3_000 };

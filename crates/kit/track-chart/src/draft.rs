@@ -19,6 +19,8 @@ pub const STOCK: &str = "在庫";
 /// 検品機のレーン。
 pub const MACHINE: &str = "検品機";
 pub(crate) const WAREHOUSE: &str = "倉庫";
+/// [`Tokens::Latest`] の図で、ストアの覚えているトークンを書く事実の名前。
+pub const LATEST_TOKEN: &str = "直前のトークン";
 
 /// 1 秒の長さ。
 const SECOND: Ms = 1_000;
@@ -54,6 +56,8 @@ pub(crate) struct Draft {
     pub(crate) held: Vec<Held>,
     /// いまの在庫を書いた手
     pub(crate) written: Option<usize>,
+    /// 直前に届いた書き込みのトークン
+    pub(crate) latest: Option<Token>,
     /// 拒否された書き込みの、送り手、値、送り手が拒否を聞いたか
     pub(crate) rejected: Vec<(Client, u64, bool)>,
     /// 最後に在庫を変えたプロセス。そのあとで書き込みが拒否されたら `None`
@@ -73,6 +77,8 @@ pub(crate) struct Draft {
 pub(crate) struct Actor {
     /// 持っているつもりのトークン。応答を聞いて始まり、解放を送るか、拒否されるか、落ちると終わる
     pub(crate) belief: Option<Token>,
+    /// 最後に送ったリクエストの種類
+    pub(crate) last_request: Option<Verb>,
     /// 最後に読んだ在庫
     pub(crate) read: Option<u64>,
     /// 検品の終わる時刻
@@ -136,6 +142,7 @@ impl Draft {
             pending_reply: Vec::new(),
             held: Vec::new(),
             written: None,
+            latest: None,
             rejected: Vec::new(),
             last_writer: None,
             goal: goal(trace),
@@ -464,6 +471,10 @@ impl Draft {
         let mut state = State::idle(&stock);
         if self.view.tokens == Tokens::Compared {
             state.note = format!("最大のトークン {max}");
+        }
+        if self.view.tokens == Tokens::Latest {
+            state.note = format!("{LATEST_TOKEN} {}", or_dash(self.latest));
+            self.pen.fact(LATEST_TOKEN, &or_dash(self.latest));
         }
         self.pen.set_state(STOCK, state);
         self.pen.fact("値", &stock);

@@ -32,6 +32,10 @@ impl Draft {
     ) {
         let Exchange { call, reply, .. } = exchange;
         let is_for_lock = destination(call) == LOCK;
+        let previous = self.actor(event.client).last_request;
+        if let Call::Ask(_) = call {
+            self.actor(event.client).last_request = Some(call.verb());
+        }
         self.drop_belief(event.client, exchange);
         // 落ちたあとで筋書きが送ったなら、そのプロセスは起動し直している。
         if exchange.delivery != Delivery::Landed {
@@ -42,12 +46,21 @@ impl Draft {
             return;
         }
 
+        // 読んだあと、解放せずに送る取得は、最新のトークンを知るためのものである。
+        let is_lookup =
+            self.view.counts_polls && (previous, call.verb()) == (Some(Verb::Read), Verb::Acquire);
+        if is_lookup {
+            self.mark(event.client, "トークンを調べる", "がトークンを調べた。");
+        }
         // ストアか倉庫が、済んだ注文の繰り返しだと見分けたか。
         let is_repeat = findings.iter().any(|finding| {
             matches!(finding, Finding::Defence(Defence::AppliedOnce | Defence::ShippedOnce))
         });
         match (call, reply) {
             (_, None) => self.unanswered(event, exchange),
+            (_, Some(Reply::Busy { token, .. })) if is_lookup => {
+                self.pen.arrow([event.client.label(), LOCK], true, &token.to_string());
+            }
             (Call::Ask(request), Some(reply)) if is_for_lock => {
                 // 害の起きた拒否は、繰り返しでも省かない。
                 if findings.iter().any(|it| matches!(it, Finding::Harm(harm) if self.is_news(harm)))
@@ -67,9 +80,15 @@ impl Draft {
                     // 持ち主の書き込みが通るのは当然なので、わけを添えない。
                     let is_holder =
                         before.lease(event.at).is_some_and(|it| it.client == event.client);
-                    let comparison =
-                        self.comparison(request, reply, before.max_token().filter(|_| !is_holder));
+                    let latest = std::mem::replace(&mut self.latest, request.token());
+                    let is_latest = self.view.tokens == Tokens::Latest;
+                    let known = if is_latest { latest } else { before.max_token() };
+                    let comparison = self.comparison(request, reply, known.filter(|_| !is_holder));
                     self.write(event.client, exchange, value, comparison, is_repeat);
+                    if let Some((from, to)) = latest.zip(self.latest).filter(|_| is_latest) {
+                        self.pen
+                            .say(&format!("ストアの覚えるトークンは、{from} から {to} になった。"));
+                    }
                     // 滞っていた書き込みのトークンは、送った手に書いてある。
                     if exchange.delivery != Delivery::Landed {
                         self.label_write(event.client, request);
@@ -456,7 +475,7 @@ impl Draft {
             .token()
             .filter(|_| self.view.tokens != Tokens::Hidden && !self.view.is_plain)?;
         match (reply, max) {
-            (Reply::Ok, Some(max)) if token >= max && self.view.tokens == Tokens::Compared => {
+            (Reply::Ok, Some(max)) if token >= max && self.view.tokens != Tokens::Issued => {
                 Some(format!("{token} >= {max} なので"))
             }
             (Reply::Stale { max }, _) if token < max => Some(format!("{token} < {max} なので")),

@@ -12,7 +12,7 @@ mod mistakes;
 mod view;
 
 pub use chart::Timeline;
-pub use draft::{LOCK, MACHINE, STOCK};
+pub use draft::{LATEST_TOKEN, LOCK, MACHINE, STOCK};
 pub use live::draw_live;
 pub use view::{Tokens, View};
 

@@ -96,6 +96,9 @@ pub struct Outcome {
     /// 試せなかったか、決められなかった理由
     #[serde(skip_serializing_if = "String::is_empty")]
     pub reason: String,
+    /// 通った実行で、故障がないのにロックを失っていれば、取得からそれまでの時間(ミリ秒)
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lost_after_ms: Option<u64>,
     /// 決められなかった実行で、破れた疑いのある保証
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub doubted: BTreeSet<Guarantee>,
@@ -119,6 +122,15 @@ impl Outcome {
         }
     }
 
+    /// 違反には数えないが、故障がないのにロックを失ったことを述べる言葉。
+    pub(crate) fn loss(&self) -> Option<String> {
+        let seconds = self.lost_after_ms? as f64 / 1_000.0;
+        Some(format!(
+            "故障がないのに、取得の {seconds:.1} 秒後にロックを失った({})",
+            self.scenario.name()
+        ))
+    }
+
     /// `expected` の成績表と比べた合否。
     fn check(&self, expected: Option<&Card>) -> Check {
         let name = self.scenario.name();
@@ -137,7 +149,7 @@ impl Outcome {
             // 試せなくなった筋書きは、違反を見逃すおそれがあるので、不合格にする。
             (NotTried, Some(Passed | Failed)) => (Failed, NO_LONGER_TRIED),
             (Passed, Some(Failed)) => (Passed, "前は不合格だった"),
-            (Passed, _) => (Passed, ""),
+            (Passed, _) => (Passed, &*self.loss().unwrap_or_default()),
             (mark, _) => (mark, self.reason.as_str()),
         };
         Check::new(name, mark, message)

@@ -9,7 +9,7 @@ use crate::finding::Finding;
 use crate::finding::Problem::{self, *};
 use crate::protocol::Answer;
 use crate::protocol::Op::{self, Release, Renew};
-use crate::run::{Fault, Operation};
+use crate::run::{Fault, Operation, Sent};
 
 /// 違反が起きるのに要った条件。
 #[derive(PartialEq)]
@@ -140,6 +140,14 @@ impl Finding {
         if !culprit.is(Release) || culprit.client() == victim.client() {
             return None;
         }
-        Some(format!("{} の解放が、{} のロックを消している", culprit.client()?, victim.client()?))
+        // 切り離されていた間の延長が、あとで届いて持ち主の値を上書きしたのなら、解放は正しい。
+        let client = culprit.client()?;
+        let fault = rows.iter().find(|it| it.is_fault() && it.client() == Some(client));
+        let since = fault.map_or(between.start, |it| it.called);
+        let is_background = |it: &Sent| it.client == client && it.during.is_none();
+        if self.requests.iter().any(|it| is_background(it) && it.at >= since) {
+            return None;
+        }
+        Some(format!("{client} の解放が、{} のロックを消している", victim.client()?))
     }
 }

@@ -9,7 +9,7 @@ use self::Verdict::*;
 use crate::card::{Card, Outcome, Subject};
 use crate::cause::distinct;
 use crate::finding::{Finding, Guarantee, Problem};
-use crate::judge::{exercised, judge};
+use crate::judge::{exercised, judge, lost_after};
 use crate::run::{Ending, Run};
 use crate::scenario::Scenario;
 
@@ -163,6 +163,8 @@ impl Results {
         // 保証を試せたと数えるのは、通った実行だけである。
         if verdict == Passed {
             attempts.exercised.extend(exercised(run));
+            let outcome = self.outcomes.entry(run.scenario).or_default();
+            outcome.lost_after_ms = outcome.lost_after_ms.or(lost_after(run));
         }
         attempts.record(verdict, findings);
         problems

@@ -151,10 +151,17 @@ impl Card {
             let needs = guarantee.needs(&self.subject.ready).filter(|_| !self.exercised.is_empty());
             return needs.unwrap_or("試す場面がなかった").to_owned();
         };
+        if let Some(loss) = self.loss().filter(|_| guarantee == Term) {
+            return format!("ただし、{loss}");
+        }
         match self.total(|it| it.omitted) {
             0 => format!("{runs} 回の実行で違反なし"),
             omitted => format!("{runs} 回の実行で違反なし({omitted} 通りは省いた)"),
         }
+    }
+
+    fn loss(&self) -> Option<String> {
+        self.outcomes.iter().find_map(Outcome::loss)
     }
 
     /// すべての筋書きの、`count` の合計。
@@ -170,6 +177,11 @@ impl Card {
             (_, 0) => format!("試した {tried} 通りに、違反はなかった。正しさの証明ではない。"),
             (_, failed) => format!("試した {tried} 通りのうち、{failed} 通りで違反があった。"),
         };
+        if let Some(loss) = self.loss() {
+            text += &format!(
+                "\nただし、{loss}。\n失ったと知らせたので違反には数えないが、それより長い処理は守れない。"
+            );
+        }
         // 判定に至らなかったものは、理由ごとに 1 行ずつ添える。
         let rest = [
             (self.total(|it| it.undecided), "判定できなかった"),

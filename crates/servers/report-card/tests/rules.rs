@@ -556,6 +556,22 @@ fn a_cause_is_told_only_where_the_history_proves_it() {
     assert_eq!(cause(STALE, true).unwrap(), "A の解放が、B のロックを消している");
     assert_eq!(cause(STALE, false), None);
     assert_eq!(cause(&format!("{STALE}; 1220 A renew no"), true), None);
+
+    // 再開した A のライブラリが先に延長を送っていれば、B の値を上書きしたのは、そちらかもしれない。
+    let run = with_requests(STALE, &[(1205, Client::A, 1, "SET")]);
+    let mut finding = judge(&run)[0].recurrence(&run).unwrap();
+    finding.shrunk.is_minimal = true;
+    assert_eq!(finding.cause(), None);
+}
+
+#[test]
+fn a_pass_shows_a_lock_that_was_lost_with_no_fault() {
+    let summary = |history| results(&[history], |_| {}).card(Subject::default()).summary();
+    let capped = summary("0 A try yes; 10 B try no; 4000 A lost; 4100 B try yes");
+    let row = capped.lines().find(|it| it.starts_with(Guarantee::Term.title())).unwrap();
+    assert!(row.contains('✓') && row.contains("取得の 4.0 秒後にロックを失った"), "{capped}");
+    let cut = summary("0 A try yes; 10 B try no; 3000-5000 A cut; 4000 A lost; 4100 B try yes");
+    assert!(!cut.contains("ただし"), "{cut}");
 }
 
 /// クライアントが、この順に繰り返す段階。取得も解放も、呼び出し、サーバーでの実行、応答からなる。

@@ -4,9 +4,10 @@ use chart::{Timeline, grouped};
 use model_types::HarmKind;
 use serde::Serialize;
 use snapshot_format::Role;
+use track_chart::LATEST_TOKEN;
 
 use crate::address::{Address, MAX_MOVES};
-use crate::game::{Game, Move, Position, SEARCH_LIMIT, SearchResult, first_harm};
+use crate::game::{Field, Game, Move, Position, SEARCH_LIMIT, SearchResult, first_harm};
 use crate::level::{Level, Settings};
 
 /// 要求に答えられない理由。アドレスは誰が書いたか分からないので、文には引用しない。
@@ -185,6 +186,10 @@ impl Session {
         if step >= MAX_MOVES {
             position.moves.clear();
         }
+
+        // ストアの中は局面からは見えないので、届いた書き込みを描いた図から読む。
+        let latest = timeline.steps.iter().rev().find_map(|it| it.facts.get(LATEST_TOKEN));
+        position.facts.extend(latest.map(|token| Field::new(LATEST_TOKEN, token)));
 
         // 性質が破れると先へは進めないので、破れたのは最後の手である。
         let sentence =

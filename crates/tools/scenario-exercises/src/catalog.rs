@@ -41,7 +41,7 @@ pub(crate) struct Exercise {
     pub(crate) step: usize,
     /// `own` が、`wrong` の直し方か。そうなら、答えは `own` に目標の害を出してはいけない
     pub(crate) is_mended: bool,
-    /// `own` にも目標の害が出うるなら、そのわけを述べる文
+    /// `own` にも害が出うるなら、そのときに添える文
     pub(crate) weakness: &'static str,
     pub(crate) solution: &'static str,
 }
@@ -112,6 +112,7 @@ pub(crate) const EXERCISES: [Exercise; 9] = [
         wrong: fencing::PROGRAM,
         goal: OVERLAP,
         is_mended: false,
+        weakness: "古い書き込みが新しい持ち主のものよりあとに届けば、在庫は守られ、重なりだけが残る。",
         solution: include_str!("../../../exercises/04-fencing/unfenced-machine/solution.txt"),
         ..Exercise::at_step(4, fencing::PROGRAM)
     },

@@ -6,9 +6,11 @@
 use std::collections::BTreeMap;
 
 use model_types::HarmKind;
-use track::engine::{Client, Event, EventKind, Exchange, Harm, Monitor, Trace, seconds};
+use track::engine::{Client, Event, EventKind, Harm, Monitor, Trace, seconds};
 use track::{Call, Ms, Reply, Request, Verb};
 use track_chart::{LOCK, MACHINE, STOCK, View};
+
+use crate::near_miss::{self, Inspection};
 
 /// 起こせば合格になる害。
 pub(crate) struct Goal {
@@ -61,7 +63,7 @@ const SLOW: Ms = 30_000;
 type Deducted = BTreeMap<u64, Client>;
 
 /// 在庫から引いてあった注文を、それを知らずに計算した値で消す書き込みを探す。
-fn lost_update(trace: &Trace) -> Evidence {
+pub(crate) fn lost_update(trace: &Trace) -> Evidence {
     let mut stored = Deducted::new();
     // 誰が、どの注文のために、どの値を読んだときの `stored` か。
     let mut seen = BTreeMap::new();
@@ -88,63 +90,39 @@ fn lost_update(trace: &Trace) -> Evidence {
             _ => {}
         }
     }
-    averted(
-        trace,
-        &[Verb::Read, Verb::Renew, Verb::Write],
-        "どの書き込みも、先に書かれた別の注文を読み落としていない。",
-    )
+    Evidence { event: None, sentence: near_miss::of_lost_update(trace) }
 }
 
-/// ほかの検品が終わる前に始まった検品を探す。落ちたワーカーの検品は、そこで終わる。
+/// ほかの検品が終わる前に始まった検品を探す。なければ、いちばん近かった 2 つを述べる。
 fn overlap(trace: &Trace) -> Evidence {
-    let mut inspecting = None;
+    // 落ちたワーカーの検品は、そこで終わる。
+    let mut inspections: Vec<Inspection> = Vec::new();
     for (index, event) in trace.events.iter().enumerate() {
         let Event { at, client, .. } = *event;
+        let last = inspections.last_mut().filter(|it| at < it.end);
         if event.what == EventKind::Crashed {
-            inspecting.take_if(|(first, _)| *first == client);
+            if let Some(last) = last.filter(|it| it.client == client) {
+                last.end = at;
+            }
+            continue;
         }
         let Some(order) = event.order.filter(|_| event.is_call(Verb::Inspect)) else { continue };
-        if let Some((first, end)) = inspecting
-            && at < end
-        {
-            let harm = Harm::Overlap { first, second: client, is_overrun: true };
+        if let Some(first) = last {
+            let harm = Harm::Overlap { first: first.client, second: client, is_overrun: true };
             return Evidence { event: Some(index), sentence: harm.to_string() };
         }
-        inspecting = Some((client, at + order.inspection));
+        inspections.push(Inspection { client, start: at, end: at + order.inspection });
     }
-    Evidence {
-        event: None, sentence: "どの検品も、前の検品が終わってから始まった。".into()
-    }
+    Evidence { event: None, sentence: near_miss::of_overlap(&inspections) }
 }
 
-/// [`overlap`] と同じものを探す。遅れた解放で重ねる演習では、その拒否が、重ならなかったわけになる。
+/// [`overlap`] と同じものを探す。遅れた解放で重ねる演習では、その行方も、重ならなかったわけになる。
 pub(crate) fn overlap_by_release(trace: &Trace) -> Evidence {
     let mut evidence = overlap(trace);
     if evidence.event.is_none() {
-        evidence.sentence += &averted(trace, &[Verb::Read, Verb::Release], "").sentence;
+        evidence.sentence.insert_str(0, &near_miss::of_release(trace));
     }
     evidence
-}
-
-/// 害が起きなかったわけ。`verbs` の呼び出しが拒否されていればそれを挙げ、なければ `otherwise` と述べる。
-fn averted(trace: &Trace, verbs: &[Verb], otherwise: &str) -> Evidence {
-    let mut refused = Vec::new();
-    for event in &trace.events {
-        if let Some(Exchange { call, reply: Some(Reply::Refused | Reply::Stale { .. }), .. }) =
-            event.exchange()
-            && verbs.contains(&call.verb())
-            && let Some((name, _)) = call.to_string().split_once(' ')
-        {
-            refused.push(format!("{} の {name}", event.client));
-        }
-    }
-    refused.dedup();
-    let sentence = if refused.is_empty() {
-        otherwise.to_owned()
-    } else {
-        format!("{} は拒否された。", refused.join(" と "))
-    };
-    Evidence { event: None, sentence }
 }
 
 /// 持ち主が [`SLOW`] 以上のリースを残して落ちたあとの、最初の取得を探す。

@@ -10,7 +10,7 @@ use track::judge::STEPS;
 use track_chart::{Timeline, draw, steps_of_first};
 
 use crate::catalog::Exercise;
-use crate::goal::Evidence;
+use crate::goal::{Evidence, lost_update};
 
 /// 合否と、読者に見せる時系列と文。
 #[derive(Debug)]
@@ -52,7 +52,9 @@ impl Exercise {
             ));
         }
         if !self.is_mended {
-            return Verdict::Passed(report.trim_end().to_owned());
+            // 在庫も狂った実行だけを見ると、フェンシングが何を守ったのかが分からない。
+            let weakness = if lost_update(&trace).event.is_some() { self.weakness } else { "" };
+            return Verdict::Passed(format!("{report}{weakness}").trim_end().to_owned());
         }
 
         let (own, skipped) = self.play_own(&counterparts);
@@ -94,6 +96,9 @@ impl Exercise {
             let books =
                 harm.map_or("在庫も出荷も注文と合った。".into(), |it| it.to_string());
             timeline.outcome = format!("{}\n最後まで進めると、{books}", evidence.sentence);
+        } else if audit(trace).is_none() {
+            // 何も壊れなかったことは、続く ✗ の行が、わけとともに述べる。
+            timeline.outcome.clear();
         }
 
         let effects = timeline.steps[..=told].iter().flat_map(|step| &step.effects);

@@ -5,6 +5,7 @@
 mod catalog;
 mod goal;
 mod judge;
+mod near_miss;
 #[cfg(test)]
 mod tests;
 

@@ -293,3 +293,60 @@ fn an_event_is_wrapped_in_its_column_and_the_written_moves_are_kept() {
     let lines = screen(named("late-token"), &format!("{starter}after A WRITE\nafter A WRITE"));
     assert!(lines.iter().any(|it| it.contains("A: 書込 92")), "{lines:#?}");
 }
+
+#[test]
+fn a_miss_is_told_how_near_it_came() {
+    let tail = "pause A; order B 5; after B WRITE; resume A";
+    for (name, moves, words) in [
+        ("late-token", &*format!("order A 3; after A ACQUIRE; {tail}"), "そのあと 12 秒の 95"),
+        (
+            "late-token",
+            &format!("order A 3; before A WRITE; {tail}"),
+            "2 秒に得たトークン 1 は、12 秒の B の WRITE の 2 より古い",
+        ),
+        (
+            "late-token",
+            "order A 3; after A READ; pause A; order B 5; wait 5; resume A",
+            "A が 0 秒に読んでから 7 秒に書くまでに、ほかの誰も取得していない。A の期限は 10 秒",
+        ),
+        ("late-token", "order A 3; after A INSPECT; lose A ACQUIRE; order B 5", "応答を得られず"),
+        ("slow-job", "order A 10", "2 件に満たない"),
+        ("slow-job", "order A 3; order B 10", "B が 6 秒に読んでから 26 秒に書くまでに"),
+        (
+            "register-late",
+            "order A 3; before A WRITE; pause A; order B 5; before B READ; resume A",
+            "10 秒の B の ACQUIRE はあったが",
+        ),
+        (
+            "unfenced-machine",
+            &format!("order A 3; before A INSPECT; {tail}"),
+            "B の 10〜12 秒と、A の 12〜14 秒",
+        ),
+    ] {
+        assert_fails(named(name), moves, words);
+    }
+}
+
+#[test]
+fn an_accepted_late_release_is_not_called_refused() {
+    let moves = "order A 3\nhold A RELEASE\nwait 10\norder A 2\nbefore A WRITE\nland\norder B 5";
+    let screen = screen(named("process-id"), moves).concat();
+    let (_, why) = screen.split_once('✗').unwrap();
+    assert!(why.contains("あとで得たリースを外した") && !why.contains("拒否"), "{why}");
+}
+
+#[test]
+fn the_lookup_of_the_token_has_a_label_of_its_own() {
+    let exercise = named("late-token");
+    let held = "order A 3; after A INSPECT; pause A; order B 5; after B WRITE; resume A";
+    assert_passes(exercise, held, "A: トークンを調べる -> ロック: 2");
+    assert_passes(exercise, exercise.solution, "A: トークンを調べる、取得、トークン 3");
+}
+
+#[test]
+fn an_overlap_that_also_loses_an_update_is_told_what_fencing_saves() {
+    let exercise = named("unfenced-machine");
+    let both = "order A 3; before A INSPECT; pause A; order B 5; after B INSPECT; resume A";
+    assert_passes(exercise, both, "在庫は守られ、重なりだけが残る");
+    assert!(!screen(exercise, exercise.solution).concat().contains("重なりだけが残る"));
+}

@@ -12,16 +12,20 @@ pub(super) const ADMIN: Program = Program {
     worker: |io, name, order| Box::pin(refill(io, name, order.quantity)),
 };
 
-/// 管理者には故障が起きないので、やり直すのは取得だけでよい。
+/// 管理者は止まることがあるが、応答は必ず受け取る。拒否されたら、取得からやり直す。
 async fn refill(mut io: Io, name: Name, quantity: u64) {
-    let token = loop {
-        match io.ask(Request::Acquire { name }).await {
-            Some(Reply::Granted { token, .. }) => break token,
-            _ => io.sleep(100).await,
+    loop {
+        let Some(Reply::Granted { token, .. }) = io.ask(Request::Acquire { name }).await else {
+            io.sleep(100).await;
+            continue;
+        };
+        let mut reply = io.ask(Request::Register { token }).await;
+        if let Some(Reply::Value(stock)) = reply {
+            reply = io.ask(Request::Write { token, value: stock.saturating_add(quantity) }).await;
         }
-    };
-    if let Some(Reply::Value(stock)) = io.ask(Request::Register { token }).await {
-        io.ask(Request::Write { token, value: stock.saturating_add(quantity) }).await;
+        io.ask(Request::Release { name, token }).await;
+        if reply == Some(Reply::Ok) {
+            return;
+        }
     }
-    io.ask(Request::Release { name, token }).await;
 }

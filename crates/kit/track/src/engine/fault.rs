@@ -82,11 +82,11 @@ impl World {
     /// `next` の代わりに起こせる、`fault` の手を `moves` に足す。
     pub fn inject(&self, fault: Fault, next: Move, moves: &mut Vec<Move>) {
         let Move::Call(client, _) = next else { return };
-        // 管理者の補充は、やり直すと二重になるので、故障させない。
-        if client == Client::Admin {
+        let Some(call) = self.next_call(client) else { return };
+        // 結果の分からない補充は、やり直すと二重になる。管理者は、書く直前に止めるだけにする。
+        if client == Client::Admin && (fault, call.verb()) != (Fault::Pause, Verb::Write) {
             return;
         }
-        let Some(call) = self.next_call(client) else { return };
 
         // ワーカーと通信に入れる故障。この呼び出しに入れられない故障は、何も足さない。
         let sent = |delivery| Move::Call(client, delivery);

@@ -3,7 +3,7 @@
 
 use super::event::{Client, Event, EventKind, Exchange};
 use crate::api::io::{Call, Order, Verb};
-use crate::api::protocol::{INITIAL_STOCK, Reply, Request};
+use crate::api::protocol::{INITIAL_STOCK, Reply, Request, Token};
 
 /// 届いた注文と、それを賄う在庫。
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -31,15 +31,20 @@ impl Ledger {
     pub(super) const NEW: Ledger = Ledger { supply: INITIAL_STOCK, entries: Vec::new() };
 
     /// `event` を記帳する。`shipped` は、`event` の注文をここまでに出荷した個数である。
-    /// 帳簿が壊れたら、どう壊れたかを述べる。
-    pub(super) fn observe(&mut self, event: &Event, shipped: u64) -> Option<String> {
+    /// `newest` は、最後に渡されたトークンである。帳簿が壊れたら、どう壊れたかを述べる。
+    pub(super) fn observe(
+        &mut self,
+        event: &Event,
+        shipped: u64,
+        newest: Option<Token>,
+    ) -> Option<String> {
         if let EventKind::Audited(stock) = event.what {
             return self.audit(stock);
         }
         let Some(order) = event.order else { return stray_write(event) };
         // 管理者の受け持つ注文は、出荷ではなく補充を表す。
         if event.client == Client::Admin {
-            return self.restock(event, order.quantity);
+            return self.restock(event, order.quantity, newest);
         }
         let entry = self.record(event, order, shipped);
         // 帳簿を壊しうるのは、出荷だけである。
@@ -47,8 +52,8 @@ impl Ledger {
     }
 
     /// 管理者の `event` が受理された書き込みなら、`quantity` 個の補充として記帳する。
-    /// 管理者はいちばん新しい持ち主なので、ストアが拒否したら、そう述べる。
-    fn restock(&mut self, event: &Event, quantity: u64) -> Option<String> {
+    /// いちばん新しい持ち主の管理者を、ストアが拒否したら、そう述べる。
+    fn restock(&mut self, event: &Event, quantity: u64, newest: Option<Token>) -> Option<String> {
         let EventKind::Exchanged(Exchange { call: Call::Ask(request), reply, .. }) = event.what
         else {
             return None;
@@ -56,6 +61,7 @@ impl Ledger {
         match (request, reply?) {
             (Request::Write { .. }, Reply::Ok) => self.supply += quantity,
             (Request::Register { .. }, Reply::Value(_)) => {}
+            (Request::Write { token, .. }, Reply::Stale { .. }) if Some(token) < newest => {}
             (Request::Register { .. } | Request::Write { .. }, _) => {
                 return Some("管理者はいまの持ち主なのに、補充できない。".to_owned());
             }

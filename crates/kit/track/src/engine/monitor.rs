@@ -281,8 +281,9 @@ impl Monitor {
     fn update_ledger(&mut self, event: &Event, found: &mut Vec<Finding>) {
         // 注文のない出来事では、`Ledger` は個数を使わない。
         let shipped = self.tally(event).map_or(0, |tally| tally.shipped);
+        let newest = self.last_token();
         if let Some(ledger) = &mut self.ledger
-            && let Some(sentence) = ledger.observe(event, shipped)
+            && let Some(sentence) = ledger.observe(event, shipped, newest)
         {
             found.push(Finding::Flaw(Property::Settled, sentence));
         }

@@ -54,13 +54,14 @@ fn wrong_field(line: &str) -> Option<String> {
     }
     // 行の終わりの空の名前は、改行と一緒に除かれている。
     words.resize(words.len().max(1), "");
-    fields.iter().zip(words).find_map(|(field, word)| {
-        Some(format!("{kind} の {field} {}", complaint(kind, field, word)?))
-    })
+    fields
+        .iter()
+        .zip(words)
+        .find_map(|(field, word)| Some(format!("{kind} の {field} {}", complaint(field, word)?)))
 }
 
-/// `kind` の `field` が `word` であってはならないなら、そのわけ。
-fn complaint(kind: &str, field: &str, word: &str) -> Option<&'static str> {
+/// `field` が `word` であってはならないなら、そのわけ。
+fn complaint(field: &str, word: &str) -> Option<&'static str> {
     if matches!(field, "name" | "holder") {
         if word.is_empty() {
             return Some("が空である。");
@@ -77,10 +78,7 @@ fn complaint(kind: &str, field: &str, word: &str) -> Option<&'static str> {
         Ok(number) if number.is_nan() => {
             "が NaN である。undefined を計算に使っていないか、フィールドの名前と初期値を確かめる。"
         }
-        Ok(..0.0) if kind == "APPLY" => {
-            "が負である。反映済みの注文がもう一度届くと、読んだ在庫は個数に足りないことがある。"
-        }
-        Ok(..0.0) => "が負である。",
+        Ok(..0.0) => "が負である。送れるのは、0 以上の数だけである。",
         Ok(_) if matches!(field, "left" | "duration") => {
             "は、ミリ秒の整数で書く。0.1 秒なら 100 で、割り算や掛け算の端数は切り捨てる。"
         }

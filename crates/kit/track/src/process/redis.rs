@@ -68,7 +68,8 @@ pub struct Redis {
     /// 捨てるまで Redis を動かしておくために持つ
     _process: Process,
     address: String,
-    script: PathBuf,
+    /// 実行するスクリプト
+    pub script: PathBuf,
     ttl: Ms,
 }
 

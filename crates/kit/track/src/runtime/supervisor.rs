@@ -122,7 +122,7 @@ fn check_steps(subject: &dyn Subject, numbers: &[&str]) -> Result<(), Box<Verdic
 
 /// 修了課題を `check` で判定し、合格したら、試したことを知らせる。
 fn check_exam(check: impl Fn() -> Result<Coverage, Box<Verdict>>) -> Result<(), Box<Verdict>> {
-    tell("doing", "修了課題を判定している。");
+    tell("doing", "修了課題を判定している。通るときは、1 分ほどかかる。");
     tell("say", &check().map_err(|it| it.citing(&STEPS[..LAST_PROGRAM_STEP]))?.to_string());
     tell("forget", "");
     Ok(())

@@ -114,18 +114,25 @@ impl Judge<'_> {
         Some(Breach::new(problem, claim).citing(own).citing([&rival.grant]).firm_if(is_firm))
     }
 
-    /// 故障がないのに、ロックを失ったと知らせた。
-    pub(super) fn needless_loss(&self, tenure: &Tenure) -> Option<Breach> {
+    /// 故障がないのに、ロックを失ったと知らせた行。
+    pub(super) fn faultless_loss(&self, tenure: &Tenure) -> Option<&Operation> {
         let run = self.run;
         // 失ったおそれを示す、本人の最初の行を探す。再入のエラーは、知らせに数えない。
         let mut own = run.by(tenure.client).filter(|row| row.called >= tenure.start);
         let notice = own.find(|row| !row.is_acquire() && tenure.warning(run, row).is_some())?;
+        tenure.is_secure(run, notice.completed).then_some(notice)
+    }
+
+    /// その知らせが、早すぎた。
+    pub(super) fn needless_loss(&self, tenure: &Tenure) -> Option<Breach> {
+        let run = self.run;
+        let notice = self.faultless_loss(tenure)?;
 
         // 持ち続ける長さに上限を置くロックもあるので、TTL の 3 倍を過ぎてからは、
-        // 知らせれば手放してよい。
+        // 知らせれば手放してよい。違反にはせず、成績表が、その時間を合格に添える。
         // 3 倍まで続けば、延長が繰り返し効くことは確かめられている。
         let at = notice.completed;
-        if at >= tenure.start + 3 * run.ttl() || !tenure.is_secure(run, at) {
+        if at >= tenure.start + 3 * run.ttl() {
             return None;
         }
 

@@ -57,6 +57,13 @@ pub(crate) fn exercised(run: &Run) -> impl Iterator<Item = Guarantee> {
     Guarantee::ALL.into_iter().filter(move |it| judge.was_at_stake(*it))
 }
 
+/// `run` で、故障がないのにロックを失ったと知らせるまでの、いちばん短い時間(ミリ秒)。
+pub(crate) fn lost_after(run: &Run) -> Option<u64> {
+    let judge = Judge { run, tenures: tenures(run) };
+    let held = |it: &Tenure| Some((judge.faultless_loss(it)?.completed - it.start) / 1_000);
+    judge.tenures.iter().filter_map(held).min()
+}
+
 impl Judge<'_> {
     /// すべての違反を、確定した順に返す。
     fn breaches(&self) -> Vec<Breach> {

@@ -1,5 +1,6 @@
 //! ステップ 10 の判定。応答の中身を確かめてから、`lockcheck` にかける。
 
+use std::fs;
 use std::path::Path;
 use std::process::Command;
 use std::time::Instant;
@@ -24,20 +25,23 @@ const COUNTER_KEY: &str = "{stock}:tokens";
 const FAILED: i32 = 1;
 
 const FALSE: &str = "\nないキーを読むと、nil でなく false が返る。";
+const NIL: &str =
+    "\nnil の値を使っている。ACQUIRE の token と、合わなかった match の結果も nil である。";
 const STRINGS: &str =
     "\nARGV と GET の値は文字列である。数として比べるなら、両辺を tonumber でそろえる。";
 /// よくある書き損じへの Redis のメッセージの一部と、直し方。最初に合うものを使う。
-const REMEDIES: [(&str, &str); 9] = [
+const REMEDIES: [(&str, &str); 10] = [
     ("boolean", FALSE),
-    ("must be strings or integers", FALSE),
+    (
+        "must be strings or integers",
+        "\nredis.call には、文字列と数しか渡せない。ないキーを読んだ値は false で、ACQUIRE の token は nil である。",
+    ),
+    ("attempt to call", "\n関数の名前のつづりを確かめる。"),
+    ("nil", NIL),
     ("attempt to compare", STRINGS),
     ("compiling", "\n条件は if … then … elseif … then … end、等しくないは ~= と書く。"),
     ("global", "\n変数は、使うブロックかその外側で local をつけて宣言する。つづりも確かめる。"),
     ("readonly table", "\n変数は、local をつけて宣言する。"),
-    (
-        "nil value",
-        "\nACQUIRE の token と、合わなかった match の結果は nil である。使う前に調べる。",
-    ),
     ("arithmetic", "\n文字列は、+ でなく .. でつなぐ。"),
     ("syntax error", "\n引数は redis.call('SET', lock, 値, 'PX', ttl) のように、1 語ずつ渡す。"),
 ];
@@ -45,7 +49,7 @@ const REMEDIES: [(&str, &str); 9] = [
 /// エラーは、仕様とどう違うかを述べる文である。
 type Check<T = ()> = Result<T, String>;
 
-/// `script` を `lockcheck` にかける。成績表は、合格しなかったときにだけ報告に載せる。
+/// `script` を `lockcheck` にかける。
 pub(crate) fn run_lockcheck(project: &Project, script: &Path) -> Check<String> {
     let _notice = ProgressLine::new("lockcheck で、故障を起こしている。20 秒ほどかかる。");
     // `lockcheck` には、このコマンド自身をアダプターとして渡す。
@@ -53,13 +57,26 @@ pub(crate) fn run_lockcheck(project: &Project, script: &Path) -> Check<String> {
     lockcheck.args(["run", "--server", "redis", "--", &project.track, "adapter"]).arg(script);
     let output =
         lockcheck.output().map_err(|error| format!("lockcheck を起動できない({error})。"))?;
-    let conclusion = match output.status.code() {
-        Some(0) => return Ok("応答とキーの TTL、lockcheck の起こす故障を試した。".to_owned()),
-        Some(FAILED) => "上の成績表に、不合格がある。",
-        _ => "lockcheck が、合否を決められなかった。上の出力を確かめる。",
-    };
-    let printed = [output.stderr, output.stdout].concat();
-    Err(format!("{}\n{conclusion}", String::from_utf8_lossy(&printed)))
+    let printed = String::from_utf8_lossy(&[output.stderr, output.stdout].concat()).into_owned();
+    match output.status.code() {
+        Some(0) => Ok("応答とキーの TTL、lockcheck の起こす故障を試した。".to_owned()),
+        Some(FAILED) => Err(first_violation(&printed)),
+        _ => Err(format!("{printed}\nlockcheck が、合否を決められなかった。上の出力を確かめる。")),
+    }
+}
+
+/// `lockcheck` の出力 `printed` のうち、最初の違反の履歴と、起きたことを述べる 1 行。
+/// そのあとの注記と成績表は、履歴を画面から押し出してしまう。
+fn first_violation(printed: &str) -> String {
+    let mut shown = String::new();
+    for line in printed.lines().skip_while(|it| !it.starts_with('✗')) {
+        shown += &format!("{line}\n");
+        // 履歴の行は、時刻の欄の分だけ、字下げが深い。
+        if line.strip_prefix("  ").is_some_and(|it| it.starts_with(char::is_alphabetic)) {
+            break;
+        }
+    }
+    shown
 }
 
 /// `lockcheck` には見えない、応答の中身とキーの TTL を確かめる。
@@ -176,7 +193,9 @@ fn expect(redis: &Redis, request: Request, right: Reply, reason: &str) -> Check 
     if reply.parse() == Ok(right) {
         return Ok(());
     }
-    let cause = if reply == "REFUSED" { STRINGS } else { "" };
+    // 数と文字列を比べうるのは、片方を数に変えるスクリプトだけである。
+    let converts = fs::read_to_string(&redis.script).is_ok_and(|it| it.contains("tonumber"));
+    let cause = if reply == "REFUSED" && converts { STRINGS } else { "" };
     Err(format!(
         "「{request}」に「{reply}」を返したが、{reason}から、「{right}」を返すはずである。{cause}"
     ))
@@ -216,6 +235,10 @@ fn ask(redis: &Redis, request: Request) -> Check<String> {
     }
     // 貸したならリース期間に戻り、拒否したなら前のままである。
     let right = match (reply.parse(), before) {
+        // 使用中のロックを貸したのなら、誤りは TTL でなく応答で、呼んだ側がそう述べる。
+        (Ok(Reply::Granted { .. }), Some(_)) if matches!(request, Request::Acquire { .. }) => {
+            return Ok(reply);
+        }
         (Ok(Reply::Granted { .. }), _) => TTL,
         (Ok(Reply::Busy { .. } | Reply::Refused), Some(before)) => before,
         _ => return Ok(reply),

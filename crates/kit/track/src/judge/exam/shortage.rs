@@ -32,6 +32,8 @@ pub const EXAM: Step = Step {
     servers: &[Role::Lock, Role::Store],
     scopes: &[
         scope(SHORT, 1),
+        // 足りる注文の書き込みが、補充の登録と書き込みの間に届く。前の注文のものも、あとの注文のものもある。
+        scope(SHORT.solo().followed_by(&[restock(1_000, 30), job(B, 5, 42, 20)]), 1),
         // 補充が来なければ、1 分のうちにキャンセルする。
         scope(TOO_MANY.within(60_000), 0),
         // キャンセルした注文が、補充のあとでもう一度届く。

@@ -14,8 +14,6 @@ use crate::api::protocol::{Ms, Reply, Request, Role};
 const MARGIN: Ms = 10;
 /// 本当に止める時間。
 const PAUSE: Ms = 3 * MARGIN;
-/// 古い時刻を使ってしまうわけ。
-const CAUSE: &str = "\n     now() はトランザクションを始めた時刻のままで、先に求めた値も進まない。";
 
 /// 期限を書いた時刻を控える。
 /// 止めたセッションに尋ねると、スナップショットを取らせて動きを変えてしまうので、トリガーを使う。
@@ -91,7 +89,12 @@ fn expire_while_waiting(driver: &mut Driver, renewal: Request) -> Result {
     driver.admin.run(&expire)?;
     driver.note("   (A のリースが切れる)".to_owned());
     if unblock(driver, renewal)?.is_some() {
-        return Err(driver.blame(&format!("失効したリースを延長した。{CAUSE}")));
+        let mut sentence = format!("失効したリースを延長した。{}", stale_time(driver));
+        if driver.history.executed.contains("ADVISORY") {
+            sentence +=
+                "\n     2 は勧告的ロックを取らずに更新するので、1 のロックでは止められない。";
+        }
+        return Err(driver.blame(&sentence));
     }
     Ok(())
 }
@@ -128,7 +131,16 @@ fn expect_lease(driver: &mut Driver, since: &str, left: Ms, whom: &str) -> Resul
     if shortfall.parse().unwrap_or(0) <= MARGIN {
         return Ok(());
     }
+    let cause = stale_time(driver);
     Err(driver.blame(&format!(
-        "expires_at までは、{whom}答えた残りより短い。{shortfall} ミリ秒早く失効する。{CAUSE}"
+        "expires_at までは、{whom}答えた残りより短い。{shortfall} ミリ秒早く失効する。{cause}"
     )))
+}
+
+/// 古い時刻を使ってしまうわけ。`now()` を挙げるのは、この実行の文にあるときだけである。
+fn stale_time(driver: &Driver) -> &'static str {
+    if ["NOW()", "CURRENT_TIMESTAMP"].iter().any(|it| driver.history.executed.contains(it)) {
+        return "\n     now() と CURRENT_TIMESTAMP は、トランザクションを始めた時刻のまま進まない。";
+    }
+    "\n     止まる前に求めた時刻や確かめた期限は、止まっている間に古くなる。"
 }

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use super::history::{Entry, History, reply_to_check};
-use crate::api::protocol::{Ms, Reply, Request};
+use crate::api::protocol::{Ms, Reply, Request, Role};
 use crate::engine::seconds;
 use crate::process::postgres::{Answer, Database, PATIENCE, STUCK, Session, Statement};
 
@@ -97,7 +97,7 @@ impl Driver {
         while let Some(statement) = session.next_statement().cloned() {
             let answer = session.step(PATIENCE).ok_or_else(|| format!("{request}: {STUCK}"))?;
             if statement != Statement::AutoCommit {
-                lines.push(show(&statement, &describe(&answer)));
+                lines.push(show(&statement, Some(&answer)));
             }
         }
         let outcome = session.finish().map(|reply| round_up(reply, self.started));
@@ -170,6 +170,7 @@ impl Driver {
         let mut positions = vec![self.history.entries.len()];
         for &rival in rivals {
             self.begin(RIVAL, rival)?;
+            let mut was_blocked = false;
             while self.sessions[RIVAL].next_statement().is_some() {
                 // 割り込んだ側がロックを待たされている間だけ、止めてある側を進める。
                 // どちらも待たされていれば、PostgreSQL がデッドロックを見つけて、
@@ -177,7 +178,10 @@ impl Driver {
                 let has_advanced = self.advance(RIVAL)?;
                 if !has_advanced {
                     self.advance(STALLED)?;
+                } else if was_blocked && request.role() == Role::Store {
+                    self.witness()?;
                 }
+                was_blocked = !has_advanced;
             }
             let reply = self.conclude(RIVAL, rival)?;
             let to_check = reply.and_then(|reply| reply_to_check(rival, reply, &race));
@@ -188,9 +192,18 @@ impl Driver {
         // 割り込みが済んでから、止めてあったリクエストの残りを実行する。
         let reply = self.conclude(STALLED, request)?;
         let to_check = reply.and_then(|reply| reply_to_check(request, reply, &race));
-        self.record(request, to_check);
-        // いま控えた応答は、順序が決まらないので、`entries` の末尾から `interrupted` に移す。
-        self.history.interrupted = self.history.entries.pop().map(|entry| (entry, positions));
+        // この応答は順序が決まらないので、`entries` には入れない。
+        self.history.interrupted = Some((self.entry(request, to_check), positions));
+        Ok(())
+    }
+
+    /// 待たされていた側がコミットする前に、在庫を読む。
+    /// 読まないと、同じ注文を 2 回書いても、あとのほうだけを書いたのと見分けられない。
+    fn witness(&mut self) -> Result {
+        self.database.begin(&mut self.admin, Request::Read)?;
+        let outcome = self.admin.finish();
+        self.note(format!("   {}", exchange(Request::Read, &outcome)));
+        self.history.witness = Some(self.entry(Request::Read, outcome.ok()));
         Ok(())
     }
 
@@ -218,17 +231,18 @@ impl Driver {
             return Ok(false);
         };
         self.history.locks_in_autocommit |= statement.locks_in_autocommit();
+        self.history.executed += &statement.sql().to_uppercase();
         let blocked_query =
             format!("SELECT pg_blocking_pids({}) <> '{{}}'", self.sessions[index].pid);
         let started = Instant::now();
         while started.elapsed() < PATIENCE {
             if let Some(answer) = self.sessions[index].step(Duration::from_millis(1)) {
-                self.narrate(index, &statement, &describe(&answer));
+                self.narrate(index, &statement, Some(&answer));
                 return Ok(true);
             }
             // 答えがなければ、ロックを待っているかを調べる。PostgreSQL は、真を t と返す。
             if self.admin.run(&blocked_query)? == "t" {
-                self.narrate(index, &statement, WAITS);
+                self.narrate(index, &statement, None);
                 return Ok(false);
             }
         }
@@ -236,7 +250,7 @@ impl Driver {
     }
 
     /// `index` のセッションの `statement` と、その結果を、時系列に書く。
-    fn narrate(&mut self, index: usize, statement: &Statement, result: &str) {
+    fn narrate(&mut self, index: usize, statement: &Statement, answer: Option<&Answer>) {
         let session = index + 1;
         // 直前の行が待たされている文なら、相手はこのセッションのロックを待っている。
         let is_awaited = self.history.lines.last().is_some_and(|line| line.ends_with(WAITS));
@@ -244,18 +258,22 @@ impl Driver {
             // 自動コミットは、相手がそれを待っていたときだけ見せる。
             Statement::AutoCommit if !is_awaited => return,
             Statement::AutoCommit => format!("{session}    (自動コミット)"),
-            _ => format!("{session}    {}", show(statement, result)),
+            _ => format!("{session}    {}", show(statement, answer)),
         };
         // 待たされている文は何度も様子を見るが、記録は 1 回にする。
-        if result != WAITS || !self.history.lines.contains(&line) {
+        if answer.is_some() || !self.history.lines.contains(&line) {
             self.note(line);
         }
     }
 
-    /// 応答を控える。時系列の最後の行が、その応答の行でなければならない。
+    /// 応答を控える。
     fn record(&mut self, request: Request, reply: Option<Reply>) {
-        let line = self.history.lines.len() - 1;
-        self.history.entries.push(Entry { now: self.now, request, reply, line });
+        self.history.entries.push(self.entry(request, reply));
+    }
+
+    /// 時系列の最後の行が、その応答の行でなければならない。
+    fn entry(&self, request: Request, reply: Option<Reply>) -> Entry {
+        Entry { now: self.now, request, reply, line: self.history.lines.len() - 1 }
     }
 }
 
@@ -289,18 +307,20 @@ fn exchange(request: Request, outcome: &Result<Reply>) -> String {
     }
 }
 
-/// `statement` を 1 行に切り詰めて、`result` を添える。
-fn show(statement: &Statement, result: &str) -> String {
+/// `statement` を 1 行に切り詰めて、その結果 `answer` を添える。待たされている文では、`None` である。
+fn show(statement: &Statement, answer: Option<&Answer>) -> String {
+    let result = answer.map_or(WAITS.to_owned(), describe);
+    let is_empty = answer.is_some_and(|it| it.count == "0" && it.error.is_none());
     let mut sql = statement.sql().split_whitespace().collect::<Vec<_>>().join(" ");
     let (clause, remark) = decisive_clause(&sql.to_uppercase()).unwrap_or_default();
     if sql.chars().count() > SQL_WIDTH {
-        sql = format!("{sql:.kept$}…{clause}", kept = SQL_WIDTH - 1 - clause.len());
+        sql = format!("{sql:.kept$}…{clause}", kept = SQL_WIDTH - 1 - clause.chars().count());
     }
     // BEGIN や COMMIT のような 1 語の文には、失敗しないかぎり、見せる結果がない。
-    if !sql.contains(' ') && result == "0 行" {
+    if !sql.contains(' ') && is_empty {
         return sql;
     }
-    let remark = if result == "0 行" { remark } else { "" };
+    let remark = if is_empty { remark } else { "" };
     format!("{sql:SQL_WIDTH$}  {result}{remark}")
 }
 
@@ -311,6 +331,9 @@ fn decisive_clause(sql: &str) -> Option<(&'static str, &'static str)> {
             "DO NOTHING",
             "\n     (注文が重複してもエラーにならず、ロールバックされない)",
         ));
+    }
+    if sql.starts_with("UPDATE") && sql.contains("EXISTS") {
+        return Some(("EXISTS (…)", ""));
     }
     let lock = ROW_LOCKS.into_iter().find(|it| sql.starts_with("SELECT") && sql.contains(it))?;
     Some((lock, "\n     (初めから WHERE に合わない行は、ロックされない)"))

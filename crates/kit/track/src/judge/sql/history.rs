@@ -35,6 +35,10 @@ pub struct History {
     pub entries: Vec<Entry>,
     /// 割り込まれたリクエストと、それを `entries` に差し込める位置
     pub interrupted: Option<(Entry, Vec<usize>)>,
+    /// ロックを待った側がコミットする前の `READ`。どちらのリクエストとも重なっている
+    pub witness: Option<Entry>,
+    /// 割り込みの間に実行した文。大文字にしてある
+    pub executed: String,
     /// トランザクションの外の `SELECT` で、ロックを取ったか
     pub locks_in_autocommit: bool,
 }
@@ -70,7 +74,7 @@ impl History {
             report += "\n行頭の 1 と 2 はセッションである。\
                 \n1 つずつ処理したのなら、どの順でもこの結果にはならない。\n";
         }
-        if self.locks_in_autocommit {
+        if self.interrupted.is_some() && self.locks_in_autocommit {
             report += "BEGIN の外の SELECT で取ったロックは、自動コミットですぐに外れる。\
                 \n書き終えるまでを、BEGIN と COMMIT で囲む。\n";
         }
@@ -105,9 +109,14 @@ impl History {
         let Some((entry, positions)) = &self.interrupted else {
             return vec![self.entries.clone()];
         };
-        let insert_at =
-            |at: &usize| [&self.entries[..*at], &[*entry], &self.entries[*at..]].concat();
-        positions.iter().map(insert_at).collect()
+        let insert = |all: &[Entry], at, new: &[Entry]| [&all[..at], new, &all[at..]].concat();
+        let mut orders = Vec::new();
+        for &at in positions {
+            let entries = insert(&self.entries, at, &[*entry]);
+            let places = positions[0]..=positions[0] + positions.len();
+            orders.extend(places.map(|at| insert(&entries, at, self.witness.as_slice())));
+        }
+        orders
     }
 }
 
