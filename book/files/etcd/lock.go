@@ -3,10 +3,26 @@ package etcdlock
 
 import (
 	"context"
+	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/concurrency"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/backoff"
 )
+
+// NewClient は、応答しなくなったノードを避けるクライアントを作る。
+func NewClient(endpoints []string) (*clientv3.Client, error) {
+	reconnect := grpc.ConnectParams{
+		Backoff: backoff.DefaultConfig, MinConnectTimeout: 20 * time.Second}
+	reconnect.Backoff.MaxDelay = 8 * time.Second // 既定の 120 秒では、復旧に気づくのが遅い
+	return clientv3.New(clientv3.Config{
+		Endpoints:            endpoints,        // すべてのノードを並べる
+		DialKeepAliveTime:    10 * time.Second, // gRPC の許す最短
+		DialKeepAliveTimeout: 3 * time.Second,
+		DialOptions:          []grpc.DialOption{grpc.WithConnectParams(reconnect)},
+	})
+}
 
 // With は、ロックが空くのを待って取得し、トークンを渡して work を実行する。
 // リースを失ったと分かると、work の ctx をキャンセルする。ttl の単位は秒。

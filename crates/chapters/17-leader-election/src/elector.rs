@@ -2,7 +2,8 @@
 
 use model_types::{Client, Time};
 
-/// client-go の `LeaderElectionConfig` にある 3 つの時間。単位は秒。
+/// client-go の `LeaderElectionConfig` にある 3 つの時間。
+/// 単位は秒である。client-go も、Lease には時間を秒単位で書く。
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timing {
     /// Lease がこの間変わらなければ、候補は取得してよい
@@ -18,7 +19,7 @@ impl Timing {
     pub const KUBERNETES: Timing =
         Timing { lease_duration: 15, renew_deadline: 10, retry_period: 2 };
 
-    /// 最後に延長できてから、降りるまでの秒数。
+    /// 最後の延長の成功を知ってから、降りるまでの秒数。
     #[must_use]
     pub fn give_up_after(&self) -> Time {
         // 次の延長は `retry_period` のあとに始まり、`renew_deadline` はそこから数える。
@@ -26,9 +27,10 @@ impl Timing {
     }
 
     /// リーダーが降りてから、候補が取得できるまでの秒数。降りる前に取得されうるなら `None`。
+    /// 候補は延長が書かれたときから数え、リーダーは、その `reply_delay` 秒あとの応答から数える。
     #[must_use]
-    pub fn margin(&self) -> Option<Time> {
-        self.lease_duration.checked_sub(self.give_up_after())
+    pub fn margin(&self, reply_delay: Time) -> Option<Time> {
+        self.lease_duration.checked_sub(self.give_up_after().saturating_add(reply_delay))
     }
 }
 

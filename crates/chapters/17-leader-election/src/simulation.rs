@@ -57,6 +57,8 @@ pub enum Epoch {
 pub struct Scenario {
     /// A と B に共通の、選出の時間
     pub timing: Timing,
+    /// 延長が書かれてから、A に応答が届くまでの長さ。`renew_deadline` より長くは待たない
+    pub reply_delay: Time,
     /// 停止を指示されたワーカーが、止まるまでの長さ
     pub drain: Time,
     /// B の時計。A の時計は正しい
@@ -84,6 +86,7 @@ impl Scenario {
     /// Kubernetes の既定値で動く A が、延長の 1 秒後に孤立する。
     pub const CUT: Scenario = Scenario {
         timing: Timing::KUBERNETES,
+        reply_delay: 0,
         drain: 2,
         clock: Clock::RIGHT,
         epoch: Epoch::None,
@@ -94,7 +97,8 @@ impl Scenario {
     /// 実行する。`title` は図の題。
     #[must_use]
     pub fn run(self, title: &str) -> Run {
-        let scenario = Scenario { onset: self.onset.max(1), ..self };
+        let reply_delay = self.reply_delay.min(self.timing.renew_deadline);
+        let scenario = Scenario { reply_delay, onset: self.onset.max(1), ..self };
         let mut simulation = Simulation::new(scenario, title);
         simulation.take(A);
         for _ in 0..scenario.length().min(LONGEST) {
@@ -112,7 +116,7 @@ impl Scenario {
     /// 選出を動かす秒数。一時停止の筋書きでは、A が再開するまでである。
     /// ほかの筋書きでは、遅いだけの引き継ぎを害としないように、設定にある待ちをすべて足す。
     fn length(&self) -> Time {
-        let handover = [self.timing.give_up_after(), self.drain, self.patience()];
+        let handover = [self.reply_delay, self.timing.give_up_after(), self.drain, self.patience()];
         let waits: &[Time] = if self.pauses() { &[PAUSE] } else { &handover };
         waits.iter().copied().fold(self.onset, Time::saturating_add)
     }
@@ -144,7 +148,7 @@ struct Simulation {
     holds: [Option<(Token, Time)>; 2],
     /// ワーカーを起動して、まだ止めていない Pod
     workers: Clients,
-    /// A が最後に延長できた時刻。降りるか解放したら `None`
+    /// 最後の延長の応答が A に届く時刻。降りるか解放したら `None`
     renewed_at: Option<Time>,
     /// A のワーカーが止まる時刻。停止を指示する前は `None`
     stops_at: Option<Time>,
@@ -255,7 +259,7 @@ impl Simulation {
 
     /// A の選出のスレッド。延長するか、降りるか、解放する。
     fn lead(&mut self) {
-        let Scenario { timing, incident, onset, .. } = self.scenario;
+        let Scenario { timing, reply_delay, incident, onset, .. } = self.scenario;
         self.stop_worker_if_due();
         // 降りたあとと解放したあとの A は、もう Lease に触れない。
         let Some(renewed_at) = self.renewed_at else { return };
@@ -274,11 +278,17 @@ impl Simulation {
             }
         }
 
+        // A は、延長を送ったときではなく、応答が届いたときから数える。
+        let Some(elapsed) = self.now.checked_sub(renewed_at) else { return };
+        if elapsed == 0 && reply_delay > 0 {
+            self.tell("応答", "延長の応答が、遅れて A に届いた。");
+        }
+
         // 延長できないまま期限が来たら降りる。期限の前なら、`retry_period` ごとに延長する。
         let is_cut = has_begun && incident == Incident::Cut;
-        if self.now - renewed_at >= timing.give_up_after() {
+        if elapsed >= timing.give_up_after() {
             self.give_up();
-        } else if !is_cut && self.now - renewed_at >= timing.retry_period {
+        } else if !is_cut && elapsed >= timing.retry_period {
             self.renew();
         }
     }
@@ -298,7 +308,7 @@ impl Simulation {
     /// A が Lease を延長する。
     fn renew(&mut self) {
         if self.update(A, Some(A), "延長") {
-            self.renewed_at = Some(self.now);
+            self.renewed_at = Some(self.now.saturating_add(self.scenario.reply_delay));
             self.tell("延長", "A が延長した。");
         }
     }

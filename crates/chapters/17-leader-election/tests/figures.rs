@@ -27,6 +27,7 @@ fn workers_overlap_unless_the_old_one_stops_in_time() {
     let shutdown = |waits| Scenario { incident: Incident::Shutdown { waits }, ..CUT };
     let cases = [
         ("孤立(既定値)", CUT),
+        ("孤立(直前の応答が 5 秒遅れる)", Scenario { reply_delay: 5, onset: 8, ..CUT }),
         ("孤立(RenewDeadline が 14 秒)", Scenario { timing, ..CUT }),
         ("孤立(終了処理が 5 秒)", Scenario { drain: 5, ..CUT }),
         ("孤立(B の時計が 1.25 倍速)", Scenario { clock: Clock::with_rate((5, 4)), ..CUT }),

@@ -24,18 +24,25 @@ fn only_the_first_write_on_a_version_wins_and_only_a_new_holder_is_counted() {
 
 #[test]
 fn workers_never_overlap_exactly_when_the_margin_covers_the_drain() {
-    assert_eq!(Timing::KUBERNETES.margin(), Some(3));
-    for renew_deadline in 5..15 {
+    assert_eq!(Timing::KUBERNETES.margin(0), Some(3));
+    for (renew_deadline, reply_delay) in (5..15).flat_map(|it| [(it, 0), (it, 1), (it, it)]) {
         for retry_period in 1..5 {
             let timing = Timing { renew_deadline, retry_period, ..CUT.timing };
             for drain in 0..6 {
-                let scenario = Scenario { timing, drain, ..CUT };
+                let scenario = Scenario { timing, reply_delay, drain, ..CUT };
                 // マージンがない設定(`None`)は、どの `Some` よりも小さい。
-                let is_covered = timing.margin() >= Some(drain);
+                let is_covered = timing.margin(reply_delay) >= Some(drain);
                 assert_eq!(never_overlaps(scenario), is_covered, "{scenario:?}");
             }
         }
     }
+}
+
+#[test]
+fn a_reply_is_late_by_the_renew_deadline_at_most() {
+    let timing = Timing { lease_duration: 25, ..CUT.timing };
+    assert!(never_overlaps(Scenario { timing, reply_delay: 60, ..CUT }));
+    assert!(!never_overlaps(Scenario { reply_delay: 2, ..CUT }));
 }
 
 #[test]

@@ -162,6 +162,20 @@ fn old_etcd_expires_early_when_its_leader_stalls() -> Result<()> {
 }
 
 #[test]
+fn etcd_holders_outlive_a_silent_node_only_with_keepalives() -> Result<()> {
+    let table = session_table(include_str!("../recorded/sessions/silent.json"), "etcd_silent")?;
+    pin_figure!(Figure::table("etcd_silent", Provenance::Recording, table));
+    Ok(())
+}
+
+#[test]
+fn cassandra_deducts_once_only_with_the_order_row() -> Result<()> {
+    let table = session_table(include_str!("../recorded/sessions/cassandra.json"), "cassandra")?;
+    pin_figure!(Figure::table("cassandra", Provenance::Recording, table));
+    Ok(())
+}
+
+#[test]
 fn zookeeper_sequence_restarts_with_its_parent() -> Result<()> {
     let run = recorded("zookeeper_sequence")?;
     pin_figure!(Figure::timeline("zookeeper_sequence", Provenance::Recording, run));
@@ -327,7 +341,7 @@ fn outcomes(product: Product) -> Result<Table> {
     Ok(Table::of(["実験", "在庫", "結末"], rows))
 }
 
-/// ワーカーのプロセスを使わない実験の表。記録は、`tests/sessions` と `tests/stall.rs` が取る。
+/// ワーカーのプロセスを使わない実験の表。記録は、`tests` の `sessions`、`programs`、`stall.rs` が取る。
 ///
 /// `json` は、表の名前と行の組の配列である。同じ名前の最初の行が、見出しになる。
 fn session_table(json: &str, name: &str) -> Result<Table> {

@@ -1,8 +1,11 @@
-//! Kafka、Kubernetes、S3 の実験。ページに載せたコードを `programs/` のドライバーで操作し、記録を取る。
+//! Cassandra、etcd、Kafka、Kubernetes、S3 の実験。ページに載せたコードを `programs/` のドライバーで操作し、記録を取る。
 
+mod cassandra;
+mod election;
 mod kafka;
 mod kubernetes;
 mod objects;
+mod silent;
 
 use std::process::Command;
 use std::sync::OnceLock;

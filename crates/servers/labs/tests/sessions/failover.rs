@@ -172,3 +172,36 @@ fn promotions_are_as_recorded() -> Result<()> {
     // 記録と違ったときに読めるように、今回の結果をエラーに添える。
     pinning::pin(env!("CARGO_MANIFEST_DIR"), "recorded/sessions/failover.json", &now).context(now)
 }
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn a_retry_waits_for_the_standby_only_if_it_writes() -> Result<()> {
+    let mut sandbox = Sandbox::open(&crate::options())?;
+    let mut replica = replicate(&mut sandbox, &[Synchronous])?;
+    let mut primary = client(&sandbox, POSTGRES_PORT)?;
+    primary.batch_execute(
+        "BEGIN; SET LOCAL synchronous_commit = local;
+        CREATE TABLE orders (id int PRIMARY KEY); COMMIT",
+    )?;
+    // `sql` を送り、レプリカを待ったかを返す。待っていれば、キャンセルする。
+    let mut waits = |sql: &'static str| {
+        let mut worker = client(&sandbox, POSTGRES_PORT)?;
+        let sending = thread::spawn(move || worker.batch_execute(sql));
+        let cancel =
+            "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+        let mut has_waited = false;
+        sandbox.wait_until("コミット", |_| {
+            has_waited |= primary.execute(cancel, &[])? > 0;
+            anyhow::Ok(sending.is_finished())
+        })?;
+        sending.join().ok().context("パニックした")??;
+        anyhow::Ok(has_waited)
+    };
+
+    let record = "INSERT INTO orders (id) VALUES (41) ON CONFLICT DO NOTHING";
+    assert!(waits(record)?);
+    assert!(!waits(record)?);
+    assert!(waits("UPDATE orders SET id = id WHERE id = 41")?);
+    assert!(replica.execute("TABLE orders", &[]).is_err());
+    Ok(())
+}

@@ -4,7 +4,6 @@ go 1.26.7
 
 require (
 	github.com/hashicorp/consul/api v1.34.5
-	go.etcd.io/etcd/client/v3 v3.7.5
 	locks/consullock v0.0.0
 	locks/etcdlock v0.0.0
 )
@@ -31,6 +30,7 @@ require (
 	github.com/mitchellh/go-homedir v1.1.0 // indirect
 	go.etcd.io/etcd/api/v3 v3.7.5 // indirect
 	go.etcd.io/etcd/client/pkg/v3 v3.7.5 // indirect
+	go.etcd.io/etcd/client/v3 v3.7.5 // indirect
 	go.uber.org/multierr v1.11.0 // indirect
 	go.uber.org/zap v1.27.1 // indirect
 	golang.org/x/exp v0.0.0-20260218203240-3dfff04db8fa // indirect

@@ -12,7 +12,6 @@ import (
 	"strconv"
 
 	"github.com/hashicorp/consul/api"
-	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"locks/consullock"
 	"locks/etcdlock"
@@ -56,7 +55,7 @@ func main() {
 	product, address, ttl := os.Args[1], os.Args[2], os.Args[3]
 	switch product {
 	case "etcd":
-		client := must(clientv3.NewFromURL(address))
+		client := must(etcdlock.NewClient([]string{address}))
 		seconds := must(strconv.Atoi(ttl))
 		exitOn(etcdlock.With(ctx, client, "stock", seconds, work))
 	case "consul":
