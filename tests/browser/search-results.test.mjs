@@ -292,11 +292,11 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
   await t.test(
     "カードに載せたどのメッセージも、ログの 1 行ごと貼れば、そのカードが初めに出る",
     async () => {
-      // メッセージの省略(…)は、適当な値で埋める。カードの id は、直前の見出しにある。
-      const logs = await page.locator(".card dd:nth-of-type(2) li > code").evaluateAll((codes) =>
+      // メッセージの省略(…)は、適当な値で埋める。カードの id は、導入の文の前の見出しにある。
+      const logs = await page.locator(".card dd:last-of-type li > code:first-child").evaluateAll((codes) =>
         codes.map((code) => ({
           message: code.textContent.replaceAll("…", "42"),
-          id: code.closest(".card").previousElementSibling.id,
+          id: code.closest(".card").previousElementSibling.previousElementSibling.id,
         })),
       );
       assert.ok(logs.length > 0);

@@ -11,7 +11,6 @@ mod log;
 mod narrate;
 mod node;
 pub mod pair;
-pub mod renewal;
 mod rules;
 mod server;
 

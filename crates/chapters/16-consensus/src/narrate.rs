@@ -3,7 +3,6 @@
 mod cluster;
 mod logs;
 mod pair;
-mod renewal;
 
 use chart::{Effect, Lane, LaneKind, Pen, State, TimeUnit, Timeline};
 use model_check::{Narrate, NotEnabled, Transition};

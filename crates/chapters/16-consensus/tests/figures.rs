@@ -11,8 +11,6 @@ use consensus::cluster::Action::{self, Ask, Campaign, Note, Restart, Tick};
 use consensus::cluster::{Cluster, Delivery};
 use consensus::explored::{self, raft_record, search};
 use consensus::pair::{Design, Fault, Pair};
-use consensus::renewal::Guard::{Majority, Term, Unchecked};
-use consensus::renewal::Renewals;
 use consensus::{LogFigure, Rule, Rules};
 use model_types::Client::{A, B};
 use model_types::Property::{OneValid, TokensIncrease};
@@ -240,54 +238,6 @@ fn a_new_leader_counts_the_lease_from_the_start() -> Result<()> {
     let title = "リースの途中でリーダーが替わる";
     let timeline = raft().draw_leases(title, [N1, N3], &actions.concat())?;
     pin_figure!(Figure::timeline("recounted", Provenance::Model, timeline));
-    Ok(())
-}
-
-#[test]
-fn an_old_leader_revokes_a_renewed_lease() -> Result<()> {
-    let model = Renewals { renewal: Majority, revocation: Unchecked };
-    let record = search(model, OneValid)?;
-    let title = "古いリーダーが、リースを破棄する";
-    let Some(run) = ModelRun::found("stale_revocation", title, model, &record) else {
-        pin_figure!(Figure::unbroken("stale_revocation", &record));
-        return Ok(());
-    };
-    pin_figure!(run.figure()?);
-    assert_eq!(harmful_steps(&run.draw()?), harm::broken_steps(&run)?);
-    Ok(())
-}
-
-#[test]
-fn renewal_needs_a_majority_and_revocation_a_term() -> Result<()> {
-    // 延長の守り方、破棄の守り方、反例の図の名前と題。
-    let guards = [
-        (Unchecked, Term, "stale_renewal", "古いリーダーが、延長に応答する"),
-        (Majority, Unchecked, "stale_revocation", "古いリーダーが、リースを破棄する"),
-        (Majority, Majority, "late_revocation", "確かめたあとで、リーダーが替わる"),
-        (Majority, Term, "guarded", "延長も破棄も守る"),
-    ];
-    let heading = |guard| match guard {
-        Unchecked => "確かめない".to_owned(),
-        Majority => "過半数に確かめる".to_owned(),
-        Term => "タームで拒否させる".to_owned(),
-    };
-
-    let mut table = Table::of(["延長", "破棄", "有効な持ち主"], []);
-    let mut runs = Vec::new();
-    for (renewal, revocation, name, title) in guards {
-        let model = Renewals { renewal, revocation };
-        let record = search(model, OneValid)?;
-        let cell = if let Some(run) = ModelRun::found(name, title, model, &record) {
-            runs.push((name.to_owned(), run.draw()?));
-            harmful_cell("2 人になる", name)
-        } else {
-            record.cell("1 人まで")
-        };
-        table.rows.push(vec![heading(renewal), heading(revocation), cell]);
-    }
-    // 本文に置いた図は、その図のテストが固定する。
-    runs.retain(|(name, _)| name != "stale_revocation");
-    pin_figure!(Figure::table("renewals", Provenance::Search, table).with_runs(runs));
     Ok(())
 }
 

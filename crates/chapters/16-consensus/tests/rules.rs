@@ -335,19 +335,3 @@ fn small_searches_are_pinned() -> Result<()> {
 fn weekly_large_searches_are_pinned() -> Result<()> {
     Ok(explored::searches().pin_afresh(env!("CARGO_MANIFEST_DIR"))?)
 }
-
-/// 延長も破棄もすべて禁じれば、持ち主は重ならない。規則がそこまで厳しくないことを確かめる。
-#[test]
-fn guarded_leaders_still_renew_and_hand_over() -> Result<()> {
-    use consensus::renewal::Action::{Acquire, Begin, Confirm, Elect, Finish, Tick};
-    use consensus::renewal::Task::{Renewal, Revocation};
-    use consensus::renewal::{Guard, NEW, OLD, Renewals};
-
-    let model = Renewals { renewal: Guard::Majority, revocation: Guard::Term };
-    // 確かめたあとの応答は、交代のあとに届いてもよい。
-    let renewal = [Tick, Begin(OLD, Renewal), Confirm(OLD), Elect, Finish(OLD, Renewal)];
-    let handover = [Tick, Tick, Tick, Begin(NEW, Revocation), Finish(NEW, Revocation), Acquire];
-    // 規則が許さない手が 1 つでもあれば、再生はエラーになる。
-    model.replay(&[&renewal[..], &handover].concat())?;
-    Ok(())
-}

@@ -3,7 +3,7 @@
 //! 述べるのは、その実行で起きたことと時刻だけである。どの手を直すかは、読者に残す。
 
 use track::engine::{Client, Delivery, Event, EventKind, Exchange, Monitor, Trace, seconds};
-use track::{Call, Ms, Reply, Request, Verb};
+use track::{Call, Ms, Reply, Request, Role, Verb};
 
 /// 1 箱の検品。
 pub(crate) struct Inspection {
@@ -28,7 +28,12 @@ fn answered(event: &Event) -> Option<(Request, Reply)> {
 fn name(event: &Event) -> String {
     let call = event.exchange().map(|it| it.call.to_string()).unwrap_or_default();
     let verb = call.split(' ').next().unwrap_or_default();
-    format!("{} 秒の {} の {verb}", seconds(event.at), event.client)
+    let when = if is_landed(event) { "に遅れて届いた" } else { "の" };
+    format!("{} 秒{when} {} の {verb}", seconds(event.at), event.client)
+}
+
+fn is_landed(event: &Event) -> bool {
+    event.exchange().is_some_and(|it| it.delivery == Delivery::Landed)
 }
 
 /// 更新が消えなかったわけ。
@@ -48,7 +53,18 @@ pub(crate) fn of_lost_update(trace: &Trace) -> String {
     if sentences.is_empty() {
         sentences.push(gap(trace, longest));
     }
+    sentences.extend(restart(events));
     sentences.concat()
+}
+
+/// ロックサーバーが再起動していれば、そのあとの最初の取得を述べる。
+fn restart(events: &[Event]) -> Option<String> {
+    let index = events
+        .iter()
+        .position(|it| matches!(it.what, EventKind::Restarted(it) if it.role == Role::Lock))?;
+    let grant = events[index..].iter().find(|it| is_grant(it))?;
+    let (_, Reply::Granted { token, .. }) = answered(grant)? else { return None };
+    Some(format!("再起動のあとの最初の取得は、{} で、トークンは {token} だった。", name(grant)))
 }
 
 /// `write` 番目の出来事が受理された書き込みなら、その値のもとになった読み取りとの組。
@@ -126,7 +142,7 @@ fn idle_fault(events: &[Event], index: usize) -> Option<String> {
     let next = events[index + 1..].iter().find(is_access);
     let sequel = match next.zip(next.and_then(answered)) {
         Some((read, (_, Reply::Value(stock)))) => {
-            format!("読んだのは、そのあと {} 秒の {stock} である。", seconds(read.at))
+            format!("次に読んだのは、{} 秒の {stock} である。", seconds(read.at))
         }
         _ => "書き込みは、その前に済んでいた。".to_owned(),
     };
@@ -168,10 +184,9 @@ pub(crate) fn of_release(trace: &Trace) -> String {
     let mut sentences = Vec::new();
     for (index, event) in trace.events.iter().enumerate() {
         let Some((Request::Release { token, .. }, reply)) = answered(event) else { continue };
-        let is_landed = event.exchange().is_some_and(|it| it.delivery == Delivery::Landed);
         let fate = match monitor_at(trace, index).lease(event.at) {
             None => "のとき、ロックはもう空いていた".to_owned(),
-            Some(lease) if lease.token == token && !is_landed => continue,
+            Some(lease) if lease.token == token && !is_landed(event) => continue,
             Some(lease) if lease.token == token => {
                 "は、送ったときのリースを外しただけだった".to_owned()
             }

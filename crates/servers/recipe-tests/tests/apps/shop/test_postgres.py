@@ -6,6 +6,7 @@ import subprocess
 import tempfile
 import unittest
 from contextlib import suppress
+from datetime import date, datetime, timedelta, timezone
 from functools import partial
 from pathlib import Path
 from unittest.mock import Mock, patch
@@ -115,6 +116,38 @@ class Postgres(ShopTest):
         self.assertEqual(shipped(hourly), 3)
         execute("ALTER TABLE scheduled_runs ALTER day TYPE TIMESTAMP")
         self.assertEqual(shipped(hourly.replace("::date", "::timestamp")), 72)
+
+    def test_a_monthly_job_is_a_daily_job_that_works_on_the_last_day(self):
+        closed, failing = [], {date(2024, 2, 29)}
+
+        def close_month(tx, day, _start, end):
+            if (day + timedelta(days=1)).day != 1:
+                return
+            start = datetime(day.year, day.month, 1, tzinfo=timezone(timedelta(hours=9)))
+            jobs.nightly.subtract_shipments(tx, day, start, end)
+            if day in failing:
+                raise RuntimeError("締めの途中で落ちた")
+            closed.append(day)
+
+        def launch(now):
+            missing = jobs.nightly.MISSING.replace("now()", f"TIMESTAMPTZ '{now}+09'")
+            with patch("nightly.MISSING", missing), patch("nightly.log"):
+                jobs.launch(jobs.nightly.run_daily, "monthly", "2023-12-15", close_month)
+            return 100 - stocks()[1]
+
+        # どの月にも、最初と最後の瞬間に 1 個ずつ出荷する。
+        execute("""INSERT INTO shipments SELECT (m + edge) AT TIME ZONE 'Asia/Tokyo', 43, 1
+            FROM generate_series(TIMESTAMP '2023-12-01', '2024-06-01', '1 month') m,
+              unnest(ARRAY[INTERVAL '0', '1 month -1 second']) edge""")
+        self.assertEqual(launch("2024-01-01 01:59"), 0)
+        self.assertEqual(launch("2024-01-01 02:00"), 2)
+        self.assertEqual(launch("2024-01-31 23:59"), 2)
+        # 2 か月の間、起動されなかった。2 月の締めは失敗し、次の起動がやり直す。
+        self.assertEqual(launch("2024-04-01 02:00"), 6)
+        failing.clear()
+        self.assertEqual(launch("2024-04-01 02:10"), 8)
+        self.assertEqual(launch("2024-05-01 02:00"), 10)
+        self.assertEqual([day.month for day in closed], [12, 1, 3, 2, 4])
 
     def test_a_daily_job_turned_hourly_needs_a_new_first_day(self):
         def shipped(missing, first_day):
