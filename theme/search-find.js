@@ -295,7 +295,7 @@
       return /^(?:\p{sc=Han}+|[ァ-ヺー]+)$/u.test(word) ? cut(word).join(" ") : word;
     }
 
-    return { aliasOf, rephrase, cut, mend };
+    return { rephrase, cut, mend };
   };
 
   // ── 障害のカード ──
@@ -378,7 +378,7 @@
   // ── 文 ──
 
   /** 文を言葉に切り、珍しい言葉が多くそろう節から並べる部品。どの言葉も、欠けていてよい。 */
-  const makeSentences = (common, index, { aliasOf, cut }, { split, patternsOf, has }) => {
+  const makeSentences = (common, index, { cut, mend }, { split, patternsOf, has }) => {
     const { entries, weigh, find, isInBook } = index;
     /** 近い順に返す節の数の上限。 */
     const MOST_NEAR = 10;
@@ -397,11 +397,8 @@
       return words.filter((word) => word.length > 1 && !commonWords.has(word.toLowerCase()));
     }
 
-    /** 文の中の言葉のうち、本にないものを別名で言い換え、重複を除いたもの。 */
-    function termsOf(text) {
-      const inBookWords = (word) => (isInBook(word) ? word : (aliasOf(word)?.to ?? word));
-      return [...new Set(wordsOf(text).map(inBookWords))];
-    }
+    /** 文の中の言葉のうち、本にないものを本の言葉に直し、重複を除いたもの。 */
+    const termsOf = (text) => [...new Set(wordsOf(text).map(mend))];
 
     /** `count` 個の節に出てくる言葉の珍しさ。本にない言葉は、いちばん珍しい言葉に数える。 */
     const rarity = (count) => Math.log(1 + entries.length / Math.max(count, 1));
@@ -521,8 +518,9 @@
       return parts.length > 1 && parts.every(isInBook);
     }
 
-    /** 漢字の続く言葉は、全体が本になくても、文としてなら探せる。 */
-    const isCompound = (word) => /\p{sc=Han}/u.test(word) && wordsOf(word).length > 1;
+    /** 漢字の続く言葉と、送りがなのある言葉は、全体が本になくても、文としてなら探せる。 */
+    const isCompound = (word) =>
+      /\p{sc=Han}/u.test(word) && wordsOf(word).length > (/[ぁ-ん]/.test(word) ? 0 : 1);
 
     /** 1 語か 2 語には、すべてがそろう節で答える。なければ綴りを直し、本にない言葉を除く。 */
     function answerWords(text) {
@@ -531,7 +529,7 @@
       const missing = mended.filter((word) => !isInBook(word));
       const kept = mended.filter(isInBook).join(" ");
 
-      // 漢字の続く言葉は、除いて探さずに、文としての検索に任せる。
+      // そうした言葉は、除いて探さずに、文としての検索に任せる。
       const found = missing.some(isCompound) ? [] : hitsFor(kept);
       const more = needsMore(text, found) ? answerSentence(text) : NOTHING;
       if (found.length === 0) return more;

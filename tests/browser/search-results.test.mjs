@@ -289,6 +289,20 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
     }
   });
 
+  await t.test("1 つだけなら通じる言葉は、ほかの言葉と並べても除かない", async () => {
+    const aliases = await readAliases(page, book);
+    const names = aliases.map(({ name }) => name).filter((name) => !name.includes(" "));
+    const known = ["アドバイザリロック", "長いジョブ", ...Object.keys(MENDED), ...names];
+    for (const rest of ["二重実行", "解放されない"]) {
+      const answers = await askAll(known.map((word) => `${word} ${rest}`));
+      const isDropped = (word, index) => answers[index].said.includes(`「${word}」はこの本に`);
+      assert.deepEqual(known.filter(isDropped), [], rest);
+    }
+    const top = await topOf("アドバイザリロック 解放されない");
+    assert.equal(top[0], `${CARDS}#stuck`);
+    assert.ok(top.some((place) => place.startsWith("postgresql.html")), `${top}`);
+  });
+
   await t.test(
     "カードに載せたどのメッセージも、ログの 1 行ごと貼れば、そのカードが初めに出る",
     async () => {
