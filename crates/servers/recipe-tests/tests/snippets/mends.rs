@@ -2,6 +2,9 @@
 //!
 //! どのテストも、条件を省いた直し方では壊れ、守れば直ることを確かめる。
 
+use std::process::Command;
+use std::thread;
+
 use anyhow::{Context as _, Result};
 use harness::sandbox::{Options, PGBOUNCER_PORT, POSTGRES_PORT, Sandbox};
 use postgres::Client;
@@ -33,7 +36,7 @@ fn send(db: &mut Client, statements: &[&str], parameters: &[(&str, i64)]) -> Res
 fn race([a, b]: &mut [Client; 2], read: &[&str], write: &[&str]) -> Result<i64> {
     a.batch_execute(TABLES)?;
     let seen = send(a, read, &[])?;
-    std::thread::scope(|scope| {
+    thread::scope(|scope| {
         let rival = scope.spawn(|| {
             let seen = send(b, read, &[])?;
             send(b, write, &[(":read", seen), (":count", 5)])
@@ -68,21 +71,6 @@ fn a_transaction_lock_guards_only_inside_a_transaction() -> Result<()> {
 
 #[test]
 #[ignore = "サーバーが要る"]
-fn closing_frees_a_lock_that_a_paired_release_leaves() -> Result<()> {
-    let (mut sandbox, [mut holder, mut next]) = start_postgres()?;
-    let acquire = "SELECT pg_try_advisory_lock(7)";
-    assert!(send(&mut holder, &[LOCK, "BEGIN", "SELECT 1/0"], &[]).is_err());
-    assert!(holder.batch_execute(UNLOCK).is_err());
-    holder.batch_execute("ROLLBACK")?;
-    assert_eq!(values(&mut next, acquire)?, ["f"]);
-
-    holder.close()?;
-    sandbox.wait_until("解放", |_| anyhow::Ok(values(&mut next, acquire)? == ["t"]))?;
-    Ok(())
-}
-
-#[test]
-#[ignore = "サーバーが要る"]
 fn a_check_made_before_the_lock_must_be_repeated() -> Result<()> {
     let (_sandbox, mut clients) = start_postgres()?;
     let count = "SELECT count(*) FROM shipments";
@@ -112,40 +100,6 @@ fn skip_locked_hands_out_a_job_once_only_inside_a_transaction() -> Result<()> {
     for (statements, taken) in [(&[take][..], [1, 1]), (&["BEGIN", take], [1, 0])] {
         assert_eq!([send(&mut a, statements, &[])?, send(&mut b, statements, &[])?], taken);
     }
-    Ok(())
-}
-
-#[test]
-#[ignore = "サーバーが要る"]
-fn an_idle_timeout_for_every_role_takes_the_lock_of_a_running_job() -> Result<()> {
-    let (mut sandbox, [mut admin, _]) = start_postgres()?;
-    admin.batch_execute("CREATE ROLE person")?;
-    let timeout = "idle_in_transaction_session_timeout";
-    admin.batch_execute(&format!("ALTER ROLE person SET {timeout} = 1"))?;
-    assert_eq!(values(&mut connect(&sandbox, POSTGRES_PORT)?, &format!("SHOW {timeout}"))?, ["0"]);
-
-    admin.batch_execute(&format!("ALTER ROLE ALL SET {timeout} = '1s'"))?;
-    let mut job = connect(&sandbox, POSTGRES_PORT)?;
-    job.batch_execute(&format!("BEGIN; {XACT_LOCK}"))?;
-    let acquire = "SELECT pg_try_advisory_xact_lock(7)";
-    sandbox
-        .wait_until("ジョブの切断", |_| anyhow::Ok(values(&mut admin, acquire)? == ["t"]))?;
-    Ok(())
-}
-
-#[test]
-#[ignore = "サーバーが要る"]
-fn polling_lets_a_concurrent_index_finish_only_without_a_snapshot() -> Result<()> {
-    let (_sandbox, [mut migration, mut waiter]) = start_postgres()?;
-    let poll = "SELECT pg_try_advisory_lock(7)";
-    let index = "CREATE INDEX CONCURRENTLY ON items (stock)";
-    send(&mut migration, &[LOCK, "SET lock_timeout = 100"], &[])?;
-    send(&mut waiter, &[REPEATABLE_READ, poll], &[])?;
-    let error = migration.batch_execute(index).err().context("待たされなかった")?;
-    assert_eq!(error.code(), Some(&SqlState::LOCK_NOT_AVAILABLE));
-
-    send(&mut waiter, &["ROLLBACK", poll], &[])?;
-    send(&mut migration, &["SET lock_timeout = '60s'", index], &[])?;
     Ok(())
 }
 
@@ -219,6 +173,101 @@ fn a_run_recorded_apart_from_its_result_is_never_made_up() -> Result<()> {
     Ok(())
 }
 
+/// 画面が 100 を表示している間に、注文が 3 個を引く。担当者は、入荷の 10 個を足して保存する。
+#[test]
+#[ignore = "サーバーが要る"]
+fn a_conflict_with_a_form_is_shown_and_not_retried() -> Result<()> {
+    let (_sandbox, [mut db, _]) = start_postgres()?;
+    let save =
+        "UPDATE stock SET amount = :amount, token = token + 1 WHERE token = :seen RETURNING 1";
+    for (asks_again, left) in [(false, 110), (true, 107)] {
+        db.batch_execute(TABLES)?;
+        send(&mut db, &[save], &[(":amount", 97), (":seen", 0)])?;
+        assert_eq!(send(&mut db, &[save], &[(":amount", 110), (":seen", 0)])?, 0);
+        let amount = if asks_again { number(&mut db, READ)? + 10 } else { 110 };
+        send(&mut db, &[save], &[(":amount", amount), (":seen", 1)])?;
+        assert_eq!(number(&mut db, READ)?, left);
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn a_lock_timeout_lets_reads_past_a_waiting_alter_table() -> Result<()> {
+    let (mut sandbox, [mut person, mut reader]) = start_postgres()?;
+    person.batch_execute(TABLES)?;
+    send(&mut person, &["BEGIN", READ], &[])?;
+    for (timeout, patience, can_read) in [("3s", "60s", true), ("0", "3s", false)] {
+        let mut migration = connect(&sandbox, POSTGRES_PORT)?;
+        migration.batch_execute(&format!("SET lock_timeout = '{timeout}'"))?;
+        let altering =
+            thread::spawn(move || migration.batch_execute("ALTER TABLE stock ADD x int"));
+        sandbox.wait_until("ALTER の待ち", |_| {
+            anyhow::Ok(altering.is_finished() || has_waiter(&mut reader)?)
+        })?;
+        reader.batch_execute(&format!("SET lock_timeout = '{patience}'"))?;
+        assert_eq!(reader.batch_execute(READ).is_ok(), can_read);
+    }
+    Ok(())
+}
+
+/// A は商品 1 と 2 を、B は 2 と 1 を、この順に更新する。
+#[test]
+#[ignore = "サーバーが要る"]
+fn locking_in_key_order_first_ends_a_deadlock() -> Result<()> {
+    let (_sandbox, mut clients) = start_postgres()?;
+    clients[0].batch_execute("CREATE TABLE pair AS SELECT generate_series(1, 2) AS id, 0 AS n")?;
+    let update = "UPDATE pair SET n = n + 1 WHERE id = :id";
+    let [a, b] = &mut clients;
+    for (first, deadlocks) in [("SELECT 1", true), ("TABLE pair ORDER BY id FOR UPDATE", false)] {
+        send(a, &["BEGIN", first, update], &[(":id", 1)])?;
+        let is_refused = thread::scope(|scope| {
+            let rival = scope.spawn(|| {
+                send(b, &["BEGIN", first, update], &[(":id", 2)])?;
+                send(b, &[update], &[(":id", 1)])
+            });
+            while !rival.is_finished() && !has_waiter(a)? {}
+            let own = send(a, &[update], &[(":id", 2)]);
+            a.batch_execute("ROLLBACK")?;
+            anyhow::Ok(rival.join().ok().context("B がパニックした")?.and(own).is_err())
+        })?;
+        b.batch_execute("ROLLBACK")?;
+        assert_eq!(is_refused, deadlocks);
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn a_concurrent_index_waits_only_for_a_lock_held_in_a_transaction() -> Result<()> {
+    let (_sandbox, [mut lock, mut migration]) = start_postgres()?;
+    let index = "CREATE INDEX CONCURRENTLY ON items (stock)";
+    send(&mut lock, &[REPEATABLE_READ, XACT_LOCK], &[])?;
+    migration.batch_execute("SET lock_timeout = 100")?;
+    let error = migration.batch_execute(index).err().context("待たされなかった")?;
+    assert_eq!(error.code(), Some(&SqlState::LOCK_NOT_AVAILABLE));
+
+    send(&mut lock, &["ROLLBACK", LOCK], &[])?;
+    send(&mut migration, &["SET lock_timeout = '60s'", index], &[])?;
+    Ok(())
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn a_ping_keeps_the_lock_of_an_idle_connection() -> Result<()> {
+    let (mut sandbox, [mut silent, mut pinging]) = start_postgres()?;
+    let mut rival = connect(&sandbox, POSTGRES_PORT)?;
+    // 先に設定した接続は、文を送らなければ、先に切られる。
+    send(&mut pinging, &["SET idle_session_timeout = '5s'", "SELECT pg_advisory_lock(8)"], &[])?;
+    send(&mut silent, &["SET idle_session_timeout = '6s'", LOCK], &[])?;
+    sandbox.wait_until("アイドルの接続の切断", |_| {
+        pinging.batch_execute("SELECT 1")?;
+        anyhow::Ok(values(&mut rival, "SELECT pg_try_advisory_lock(7)")? == ["t"])
+    })?;
+    assert_eq!(values(&mut rival, "SELECT pg_try_advisory_lock(8)")?, ["f"]);
+    Ok(())
+}
+
 /// `options` で起動した Redis と、そのデータベース 1 への接続。
 fn start_redis(options: &[&str]) -> Result<(Sandbox, Connection)> {
     let mut sandbox = Sandbox::open(&Options::default())?;
@@ -259,17 +308,6 @@ fn a_release_on_the_refused_path_lets_a_second_holder_in() -> Result<()> {
 
 #[test]
 #[ignore = "サーバーが要る"]
-fn a_bare_renewal_tells_a_zombie_that_it_still_holds() -> Result<()> {
-    let (_sandbox, mut node) = start_redis(&[])?;
-    let extend = include_str!("../../../../../book/files/redis/extend.lua");
-    acquire(&mut node, "B", LONG)?;
-    assert!(cmd("PEXPIRE").arg(("lock", LONG)).query::<bool>(&mut node)?);
-    assert!(!cmd("EVAL").arg((extend, 1, "lock", "A", LONG)).query::<bool>(&mut node)?);
-    Ok(())
-}
-
-#[test]
-#[ignore = "サーバーが要る"]
 fn another_database_number_does_not_stop_eviction() -> Result<()> {
     for (policy, survives) in [("volatile-lru", false), ("noeviction", true)] {
         let (_sandbox, mut node) =
@@ -279,6 +317,62 @@ fn another_database_number_does_not_stop_eviction() -> Result<()> {
         cmd("SETRANGE").arg(("cache", 8_000_000, "x")).exec(&mut node)?;
         cmd("SELECT").arg(1).exec(&mut node)?;
         assert_eq!(cmd("EXISTS").arg("lock").query::<bool>(&mut node)?, survives);
+    }
+    Ok(())
+}
+
+/// 取得が失敗したときの、Redis のエラー。
+fn refusal(node: &mut Connection) -> String {
+    acquire(node, "A", LONG).err().map(|it| format!("{it:?}").to_uppercase()).unwrap_or_default()
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn more_memory_cures_oom_but_not_a_demoted_primary() -> Result<()> {
+    let (_sandbox, mut node) = start_redis(&["--maxmemory", "1"])?;
+    assert!(refusal(&mut node).contains("OOM"));
+    cmd("CONFIG").arg(("SET", "maxmemory", "1gb")).exec(&mut node)?;
+    assert!(acquire(&mut node, "A", LONG)?);
+
+    cmd("REPLICAOF").arg(("127.0.0.1", 1)).exec(&mut node)?;
+    assert!(refusal(&mut node).contains("READONLY"));
+    Ok(())
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn a_script_needs_a_permission_and_its_text_once_forgotten() -> Result<()> {
+    let (_sandbox, mut node) = start_redis(&[])?;
+    let hash: String = cmd("SCRIPT").arg(("LOAD", "return 1")).query(&mut node)?;
+    cmd("SCRIPT").arg("FLUSH").exec(&mut node)?;
+    let error = cmd("EVALSHA").arg((&hash, 0)).exec(&mut node).err().context("覚えている")?;
+    assert_eq!(error.code(), Some("NOSCRIPT"));
+
+    for (rule, code) in [("-@scripting", Some("NOPERM")), ("+@scripting", None)] {
+        cmd("ACL").arg(("SETUSER", "default", rule)).exec(&mut node)?;
+        let result = cmd("EVAL").arg(("return 1", 0)).exec(&mut node);
+        assert_eq!(result.as_ref().err().and_then(|it| it.code()), code);
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "サーバーが要る"]
+fn sigterm_releases_only_through_a_handler() -> Result<()> {
+    let job = "
+import os, signal, socket, sys
+redis = socket.create_connection(('127.0.0.1', int(sys.argv[1]))).makefile('rw', 1)
+def ask(line): print(line, file=redis); redis.readline()
+if sys.argv[2] == 'handler': signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+ask('SET lock A')
+try: os.kill(os.getpid(), signal.SIGTERM)
+finally: ask('DEL lock')";
+    let mut sandbox = Sandbox::open(&Options::default())?;
+    let port = sandbox.start_redis(&[])?;
+    let mut node = redis::Client::open(("127.0.0.1", port))?.get_connection()?;
+    for (mode, remains) in [("plain", true), ("handler", false)] {
+        Command::new("python3").args(["-c", job, &port.to_string(), mode]).status()?;
+        assert_eq!(cmd("EXISTS").arg("lock").query::<bool>(&mut node)?, remains);
     }
     Ok(())
 }
