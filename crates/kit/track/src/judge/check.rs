@@ -59,7 +59,7 @@ impl fmt::Display for Coverage {
         }
         write!(f, "{}を試した。", tried.join("、"))?;
         if self.is_cut_short {
-            write!(f, "探索は途中でやめたので、残りは cargo explore で試す。")?;
+            write!(f, "探索は途中でやめた。ステップなら、残りは cargo explore で試せる。")?;
         }
         Ok(())
     }

@@ -62,7 +62,7 @@ fn exam_1_keeps_its_own_moves() {
 fn exam_2_tries_the_servers_the_steps_and_the_shortages() {
     let tried = shortage::check(&CANCELLING).unwrap();
     assert!(!tried.is_cut_short);
-    assert_eq!([tried.sequences, tried.outages, tried.runs, tried.walks], [1200, 2603, 80350, 898]);
+    assert_eq!([tried.sequences, tried.outages, tried.runs, tried.walks], [1200, 2603, 90202, 898]);
 }
 
 #[test]

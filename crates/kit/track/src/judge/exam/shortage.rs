@@ -8,7 +8,7 @@ use crate::api::io::Order;
 use crate::api::protocol::{INITIAL_STOCK, Reply, Request, Role};
 use crate::engine::Client::{A, Admin, B, C};
 use crate::engine::Property::{Conduct, OneInspector, Progress, Settled, WithinLease};
-use crate::engine::{Client, EventKind, Job, Move, Properties, Run, Setup, Subject};
+use crate::engine::{Client, EventKind, Fault, Job, Move, Properties, Run, Setup, Subject};
 use crate::judge::check::{Coverage, confirmed};
 use crate::judge::explore::exhaustive::{SearchScope, Workload, fitted};
 use crate::judge::explore::long_run::order_of;
@@ -34,6 +34,12 @@ pub const EXAM: Step = Step {
         scope(SHORT, 1),
         // 足りる注文の書き込みが、補充の登録と書き込みの間に届く。前の注文のものも、あとの注文のものもある。
         scope(SHORT.solo().followed_by(&[restock(1_000, 30), job(B, 5, 42, 20)]), 1),
+        // 止まっていた A のキャンセルが、同じく止まっていた B の古い書き込みより先に届く。
+        SearchScope {
+            workload: TOO_MANY.followed_by(&[job(B, 1, 42, 20), job(C, 12, 43, 30)]),
+            faults: &[Fault::Pause],
+            bound: 2,
+        },
         // 補充が来なければ、1 分のうちにキャンセルする。
         scope(TOO_MANY.within(60_000), 0),
         // キャンセルした注文が、補充のあとでもう一度届く。

@@ -202,7 +202,7 @@ impl Driver {
     fn witness(&mut self) -> Result {
         self.database.begin(&mut self.admin, Request::Read)?;
         let outcome = self.admin.finish();
-        self.note(format!("   {}", exchange(Request::Read, &outcome)));
+        self.note(format!("   {}(2 のコミットの前)", exchange(Request::Read, &outcome)));
         self.history.witness = Some(self.entry(Request::Read, outcome.ok()));
         Ok(())
     }

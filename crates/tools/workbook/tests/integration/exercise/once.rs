@@ -20,7 +20,11 @@ fn the_list_follows_the_reader() {
     book.expect(&[], 0, &["- 演習 1-1   Rust   残された", "- 演習 8-1   穴埋め ドリフト"]);
 
     // 初めて判定すると、問題が答えの場所にコピーされ、不合格になる。
-    book.expect(&[SECOND], 1, &["にコピーした", "✗ ロックサービスの時計が", "length = 30000"]);
+    book.expect(
+        &[SECOND],
+        1,
+        &["にコピーした", "✗ 16 ミリ秒長い。ロックサービスの時計が", "length = 30000"],
+    );
     assert_eq!(book.read(ANSWER), book.read("08-clocks/margin/starter.rs"));
     assert!(book.read("answers/Cargo.toml").contains("path = \"clocks/margin.rs\""));
 
