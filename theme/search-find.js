@@ -585,6 +585,19 @@
     const sentences = makeSentences(common, index, speller, matching);
     const searches = makeSearches(index, speller, sentences, matching);
 
+    /** 問いが「パズル 4」や「第 3 章」のような名前なら、それのある節の当たり。 */
+    function labelled(text) {
+      const [, kind, number, unit] =
+        text.match(/^(\D{1,4}?) ?(\d[\d.-]*|A-\d+|[IV]+) ?([章部]?)$/) ?? [];
+      if (!kind) return [];
+      const label = new RegExp(`^${matching.escape(kind)}\\s${number}\\s?${unit}(?:$|[ :])`);
+      const isNamed = ({ title, heading, defined }) =>
+        (unit === "章" && title.startsWith(`${number}. `)) ||
+        [matching.fold(heading), ...defined].some((name) => label.test(name));
+      const entry = index.entries.find(isNamed);
+      return entry ? [{ entry, words: text }] : [];
+    }
+
     /** 問いを障害の様子として読んだときの、カードの当たり。 */
     function incidentsFor(text) {
       // 用語を引いた読者は、障害の最中とは限らない。
@@ -626,7 +639,7 @@
       const aliased = searches.answerAliases(text);
       const incidents = incidentsFor(text);
       const woven = weave(text, typed.hits, aliased.hits);
-      const hits = distinct([...incidents, ...woven]);
+      const hits = distinct([...labelled(text), ...incidents, ...woven]);
       if (hits.length === 0) {
         const advice = "短くするか、別の言葉で探す。言葉の意味は「用語集」にある。";
         const note = `${searches.quote(query)}は、この本に出てこない。${advice}`;

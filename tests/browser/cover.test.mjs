@@ -73,6 +73,36 @@ scenario(
   },
 );
 
+for (const [width, height, reducedMotion] of [
+  [1280, 720, "no-preference"],
+  [390, 664, "reduce"],
+]) {
+  const screen = { viewport: { width, height }, reducedMotion };
+  scenario(`A が止まっている間にリースが尽きるのが見える(${width} px)`, screen, async (page) => {
+    await page.goto("index.html");
+    const next = page.locator(".game > .choices .main");
+    await page.locator(".game:not([disabled])").waitFor();
+    await assertOnScreen(next);
+    // 帯の長さは、期限を 100 とした経過時間である。
+    const lengths = [];
+    for (let count = 0; count < 7; count += 1) {
+      await next.click();
+      await idle(page);
+      if (count === 0) continue;
+      const bars = page.locator(".bars");
+      for (const part of [bars, page.locator(".board data"), next]) await assertOnScreen(part);
+      const [length, name] = await bars.evaluate((it) => [
+        it.style.getPropertyValue("--to"),
+        getComputedStyle(it.querySelector(".belief")).animationName,
+      ]);
+      lengths.push(Number(length));
+      const moves = reducedMotion !== "reduce" && [2, 5, 6].includes(count);
+      assert.equal(name, moves ? "believe" : "none", `${count + 1} 回目`);
+    }
+    assert.deepEqual(lengths, [0, 150, 150, 0, 50, 150]);
+  });
+}
+
 for (const look of LOOKS) {
   scenario(`キーボードだけで、第 5 章の事故まで行ける(${look.colorScheme})`, look, async (page) => {
     await page.goto("index.html");

@@ -1,6 +1,7 @@
 // 紙に刷ったときの、ページ番号、リンク、解答、チェックリスト。
 import assert from "node:assert/strict";
-import { scenario } from "./lib/scenario.mjs";
+import { sample, scenario } from "./lib/scenario.mjs";
+import { chapters } from "./lib/site.mjs";
 
 /** スタイルシートが `link` の後ろに添える文字列。CSS の値なので、引用符がつく。 */
 const textAfter = (link) =>
@@ -21,6 +22,28 @@ scenario("ページに番号があり、畳んだ解答が読める", async (pag
   const code = await page.locator("main > details pre").first().boundingBox();
   assert.ok(code.height > 50, "解答が畳まれたままである");
   assert.ok(await page.locator(".copy").first().isHidden());
+});
+
+/** ページの中で動かす。見えているボタン、開けない題、それだけで段落になるリンクの言葉を返す。 */
+function findControls() {
+  const isShown = (element) => element.checkVisibility();
+  const isShut = (summary) => ![...summary.parentElement.children].slice(1).some(isShown);
+  const isAlone = (link) => link.parentElement.textContent === link.textContent;
+  return [
+    ...document.querySelectorAll("button, select, textarea, [type=range]"),
+    ...[...document.querySelectorAll("summary")].filter(isShut),
+    ...[...document.querySelectorAll("p:not(.part-title) > a")].filter(isAlone),
+  ]
+    .filter((element) => isShown(element) && element.offsetHeight > 2)
+    .map((element) => element.textContent);
+}
+
+scenario("押さないと先のないものは、刷らない", async (page) => {
+  await page.emulateMedia({ media: "print" });
+  for (const path of sample(chapters, ["index.html", "double-acquisition.html", "fencing.html"])) {
+    await page.goto(path);
+    assert.deepEqual(await page.evaluate(findControls), [], path);
+  }
 });
 
 scenario("外へのリンクには、アドレスを一度だけ添える", async (page) => {

@@ -246,6 +246,31 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
     },
   );
 
+  await t.test("番号のついたものは、その名前で探すと、それのあるページが初めに出る", async () => {
+    // 名前は、索引とは別に、ページの HTML から集める。
+    const NAMED = [
+      /class="(?:fig-no|level-no)"[^>]*>(?<label>[^<]+\d)</g,
+      /<p class="exercise-no"[^>]*>(?<label>[^・]+)/g,
+      /class="opening-title">(?:<[^>]*>)*(?<label>第.\w+.部)/g,
+      /class="locator".*<b>(?<label>第.\d+.章)/g,
+      /<h[12] [^>]*>(?:<[^>]*>)*(?:作る: )?(?<label>(?:ステップ|レシピ|修了課題).\d+)[:、]/g,
+    ];
+    const homes = new Map();
+    for (const pattern of NAMED) {
+      const before = homes.size;
+      for (const path of chapters) {
+        const html = readBuilt(path).replace(/<wbr>|\u2060/g, "");
+        for (const { groups } of html.matchAll(pattern)) homes.set(groups.label, path);
+      }
+      assert.ok(homes.size > before, `${pattern} に当たるものがない`);
+    }
+    const labels = [...homes.keys()];
+    const answers = await askAll(labels);
+    const isLost = (label, index) => answers[index].results[0]?.path !== homes.get(label);
+    assert.deepEqual(labels.filter(isLost), []);
+    assert.equal((await ask("パズル4")).results[0].path, "fencing.html");
+  });
+
   await t.test("防ぎ方の問いには、レシピが初めに出る", async () => {
     for (const words of PREVENTIONS) assert.match((await topOf(words))[0], /^recipes_/, words);
   });
@@ -300,19 +325,24 @@ scenario("検索の結果", ANIMATED, async (page, t) => {
     }
     const top = await topOf("アドバイザリロック 解放されない");
     assert.equal(top[0], `${CARDS}#stuck`);
-    assert.ok(top.some((place) => place.startsWith("postgresql.html")), `${top}`);
+    assert.ok(
+      top.some((place) => place.startsWith("postgresql.html")),
+      `${top}`,
+    );
   });
 
   await t.test(
     "カードに載せたどのメッセージも、ログの 1 行ごと貼れば、そのカードが初めに出る",
     async () => {
       // メッセージの省略(…)は、適当な値で埋める。カードの id は、導入の文の前の見出しにある。
-      const logs = await page.locator(".card dd:last-of-type li > code:first-child").evaluateAll((codes) =>
-        codes.map((code) => ({
-          message: code.textContent.replaceAll("…", "42"),
-          id: code.closest(".card").previousElementSibling.previousElementSibling.id,
-        })),
-      );
+      const logs = await page
+        .locator(".card dd:last-of-type li > code:first-child")
+        .evaluateAll((codes) =>
+          codes.map((code) => ({
+            message: code.textContent.replaceAll("…", "42"),
+            id: code.closest(".card").previousElementSibling.previousElementSibling.id,
+          })),
+        );
       assert.ok(logs.length > 0);
       for (const { message, id } of logs) {
         const [first] = await topOf(`本番で 02:00:01 ERROR ${message} が出る`);

@@ -320,7 +320,7 @@ impl Scenario<'_> {
     }
 
     fn terminal(&self) -> Timeline {
-        self.draw("", View { counts_polls: true, ..self.view })
+        self.draw("", View { is_for_terminal: true, ..self.view })
     }
 
     fn draw(&self, title: &str, view: View) -> Timeline {

@@ -172,7 +172,9 @@ impl Draft {
     /// レーンが多く、狭い画面では、トークンを「ロック」のレーンにしか書けないか。
     fn is_crowded(&self) -> bool {
         let resources = [STOCK, MACHINE, WAREHOUSE].into_iter().filter(|it| self.pen.has_lane(it));
-        self.actors.len() + resources.count() > 3 && !self.view.is_plain && !self.view.counts_polls
+        self.actors.len() + resources.count() > 3
+            && !self.view.is_plain
+            && !self.view.is_for_terminal
     }
 
     /// トークンを見せる図なら、`client` に置いた印に「トークン 2」を添える。
@@ -236,7 +238,7 @@ impl Draft {
         };
         match (role, reply) {
             (Role::Lock, None | Some(Reply::Granted { .. } | Reply::Ok)) => self.reported = None,
-            (Role::Lock, Some(Reply::Busy { token, left, .. })) if self.view.counts_polls => {
+            (Role::Lock, Some(Reply::Busy { token, left, .. })) if self.view.is_for_terminal => {
                 let expiry = self.monitor.expiry_after(event.at, left);
                 self.reported =
                     self.grants.last().map(|&(_, client)| Lease { client, token, expiry });

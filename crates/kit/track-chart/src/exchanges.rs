@@ -47,8 +47,8 @@ impl Draft {
         }
 
         // 読んだあと、解放せずに送る取得は、最新のトークンを知るためのものである。
-        let is_lookup =
-            self.view.counts_polls && (previous, call.verb()) == (Some(Verb::Read), Verb::Acquire);
+        let is_lookup = self.view.is_for_terminal
+            && (previous, call.verb()) == (Some(Verb::Read), Verb::Acquire);
         if is_lookup {
             self.mark(event.client, "トークンを調べる", "がトークンを調べた。");
         }
@@ -276,7 +276,7 @@ impl Draft {
         let is_refusal =
             is_waiting || matches!((request, reply), (Request::Release { .. }, Reply::Refused));
         if is_refusal && self.omits_refusal(event, exchange, was_waiting && is_waiting) {
-            if self.view.shows_refusals && self.view.counts_polls {
+            if self.view.shows_refusals && self.view.is_for_terminal {
                 let step = self.actor(client).waiting_since;
                 *self.polls.entry((step, client)).or_default() += 1;
             }
@@ -292,7 +292,7 @@ impl Draft {
         self.draw_phrase(client, exchange, phrase, !is_refusal);
         match (request, reply, previous) {
             // 読者の筋書きでは、「ロック」の列が拒否のわけを示している。
-            (_, Reply::Busy { .. } | Reply::Refused, _) if self.view.counts_polls => {}
+            (_, Reply::Busy { .. } | Reply::Refused, _) if self.view.is_for_terminal => {}
             (Request::Acquire { name }, Reply::Granted { .. }, _) if self.view.shows_names => {
                 self.pen.mark(client.label(), &format!("名前 {name}"), "")
             }

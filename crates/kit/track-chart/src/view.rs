@@ -22,8 +22,8 @@ pub struct View {
     pub folds_reads: bool,
     /// 拒否された取得と解放も描くか。拒否され続ける取得は、最初の 1 回だけである
     pub shows_refusals: bool,
-    /// 拒否され続ける取得を、何回省いたかを添えるか
-    pub counts_polls: bool,
+    /// 本の図でなく、端末の時系列か。列が狭くても省かず、拒否された取得には、わけの代わりに回数を添える
+    pub is_for_terminal: bool,
     /// 最後まで進めた実行で、結末の決まったあとの解放なども描くか
     pub shows_cleanup: bool,
     /// リクエストに添えた名前を、文で述べるか
@@ -63,7 +63,7 @@ impl View {
         shows_double: true,
         folds_reads: false,
         shows_refusals: true,
-        counts_polls: false,
+        is_for_terminal: false,
         shows_cleanup: false,
         shows_names: false,
         shows_mistakes: false,
@@ -92,7 +92,7 @@ impl View {
     /// 読者の書いた筋書きの時系列。拒否された取得も、後始末も省かない。
     pub const DETAILED: View = View {
         shows_refusals: true,
-        counts_polls: true,
+        is_for_terminal: true,
         shows_cleanup: true,
         tells_every_harm: true,
         ..View::STOCK

@@ -109,9 +109,10 @@ impl Book {
         let title = escape(&text(first(home, "title")?));
         // 短い紹介には、表紙のページにある、クラスが `promise` の文を使う。
         let description = escape(&text(first(home, "promise")?));
+        let repository = all(home, "repository").next().map(|it| it.html()).unwrap_or_default();
         let title_page = format!(
             "<div class=\"title-page\"><p class=\"name\">{title}</p><p>{description}</p>\
-             <p>バージョン {VERSION}</p></div>"
+             <p>バージョン {VERSION}</p>{repository}</div>"
         );
         Ok(Book {
             colophon: cover::colophon(&title),

@@ -136,7 +136,8 @@ fn book_with(medium: Medium, head: &str, endings: [&str; 2]) -> Book {
     let title = "<h1><span>小さな</span>本</h1>";
     let index = format!(
         r#"<title>本</title>{head}{CONTENTS}<main>{title}
-<p class="promise">紹介</p><p class="audience">読者</p>{narrow}</main>"#
+<p class="promise">紹介</p><p class="audience">読者</p>
+<p class="repository"><a href="https://a.example/lock">ソース</a></p>{narrow}</main>"#
     );
     let [first, second] = endings;
     let lease = format!("<main>{}{first}</main>", LEASE.join("\n"));
@@ -439,6 +440,7 @@ fn the_pdf_has_a_title_page_an_index_and_a_colophon() {
     let mut rest = html.as_str();
     let order = [
         "class=\"title-page",
+        "https://a.example/lock",
         "目次</h1>",
         "索引</h1>",
         ">drift<",
@@ -459,6 +461,7 @@ fn the_pdf_has_a_title_page_an_index_and_a_colophon() {
 
 #[test]
 fn the_epub_has_a_title_page_and_ends_with_the_colophon() {
+    assert_holds(&files()["book/title.xhtml"], &["https://a.example/lock"], &[]);
     assert_holds(
         &files()["book/package.opf"],
         &[r#""p-title"/>"#, r#""p-colophon"/></spine>"#],

@@ -1,7 +1,9 @@
 //! 盤面。2 つのワーカーを擬似コードの 1 行ずつ動かし、どの行で何を見たかを HTML にする。
 
 use track::engine::Client::{A, B};
-use track::engine::{Client, Delivery, Event, Exchange, Lease, Move, Run, Setup, Subject};
+use track::engine::{
+    Client, Delivery, Event, EventKind, Exchange, Lease, Move, Run, Setup, Subject,
+};
 use track::{Call, Ms, Order, Reply, Request, Verb};
 
 /// 擬似コードの行になる呼び出し。検品と出荷は見せず、前の行に続けて済ませる。
@@ -14,6 +16,16 @@ pub(super) struct Board {
     shows_tokens: bool,
     /// 前の場面までに見せた出来事の数
     seen: usize,
+    /// 前の場面の時刻
+    seen_at: Ms,
+}
+
+/// ワーカーが、取得してから解放するまで。その間は、失効しても持っているつもりでいる。
+#[derive(Clone, Copy)]
+struct Tenure {
+    client: Client,
+    since: Ms,
+    until: Option<Ms>,
 }
 
 /// 擬似コードの各行に添える、呼び出しの結果の HTML。
@@ -36,7 +48,7 @@ impl Board {
         for client in [A, B] {
             run.start_with(client, Order { inspection: 0, ..setup.order(client) });
         }
-        Board { run, shows_tokens: true, seen: 0 }
+        Board { run, shows_tokens: true, seen: 0, seen_at: 0 }
     }
 
     // ── 動かす ──
@@ -44,6 +56,7 @@ impl Board {
     /// ここまでを、読者がもう見たものとする。
     pub(super) fn mark_seen(&mut self) {
         self.seen = self.run.events().len();
+        self.seen_at = self.run.world().now();
     }
 
     /// `client` を 1 行進める。
@@ -75,10 +88,10 @@ impl Board {
         self.step(B);
     }
 
-    /// いまのリースが失効するまで、時間を進める。
+    /// いまのリースが失効し、持ち主の思い違いが図に見えるまで、時間を進める。
     pub(super) fn wait_for_expiry(&mut self) {
         if let Some(lease) = self.lease() {
-            self.run.play(Move::WaitUntil(lease.expiry));
+            self.run.play(Move::WaitUntil(lease.expiry + self.run.setup().ttl / 2));
         }
     }
 
@@ -138,6 +151,23 @@ impl Board {
         self.exchanges(client).last()
     }
 
+    /// 図に描く取得。まだ解放していないものを、次に長いものを選ぶ。
+    fn tenure(&self) -> Option<Tenure> {
+        let events = self.run.events();
+        let is_grant = |it: Exchange| matches!(it.reply, Some(Reply::Granted { .. }));
+        let grants =
+            events.iter().enumerate().filter(|(_, it)| it.exchange().is_some_and(is_grant));
+        let tenures = grants.map(|(index, &Event { client, at: since, .. })| {
+            let release =
+                events[index..].iter().find(|it| it.client == client && it.is_call(Verb::Release));
+            Tenure { client, since, until: release.map(|it| it.at) }
+        });
+        // すぐに解放した取得には、描く長さがない。
+        tenures
+            .filter(|it| it.until != Some(it.since))
+            .max_by_key(|it| it.until.unwrap_or(Ms::MAX) - it.since)
+    }
+
     // ── 描く ──
 
     /// ロック、データベース、2 つのワーカー。
@@ -147,14 +177,34 @@ impl Board {
 
     fn lock_box(&self) -> String {
         let ttl = span(self.run.setup().ttl);
-        let state = match self.lease() {
-            Some(Lease { client, expiry, .. }) => {
+        let state = match (self.lease(), self.tenure()) {
+            (Some(Lease { client, expiry, .. }), _) => {
                 let left = span(expiry - self.run.world().now());
                 format!("<b>{client} が持っている</b> <small>あと {left}</small>")
             }
-            None => "<b>空いている</b>".to_owned(),
+            (None, Some(Tenure { client, until: None, .. })) => {
+                format!("<b>空いている</b> <small>{client} は持っているつもり</small>")
+            }
+            _ => "<b>空いている</b>".to_owned(),
         };
-        format!("<p class=\"shared\"><span>ロック(期限 {ttl})</span> {state}</p>")
+        let bars = self.tenure().map(|it| self.bars(it)).unwrap_or_default();
+        format!("<p class=\"shared lock\"><span>ロック(期限 {ttl})</span> {state}{bars}</p>")
+    }
+
+    /// リースと、持ち主の帯。`--from` と `--to` は、前の場面といまの経過時間で、期限を 100 とする。
+    fn bars(&self, Tenure { client, since, until }: Tenure) -> String {
+        let (events, ttl) = (self.run.events(), self.run.setup().ttl);
+        let end = until.unwrap_or(self.run.world().now());
+        let [from, to] =
+            [self.seen_at.min(end), end].map(|at| (at.saturating_sub(since) * 100 / ttl).min(150));
+        let flag = |is_set, name| if is_set { name } else { "" };
+        let stopped = flag(events.iter().any(|it| it.what == EventKind::Paused), " stopped");
+        let running = flag(from < to, " running");
+        let expiry = flag(to >= 100, "失効");
+        format!(
+            "<span class=\"bars worker-{client}{stopped}{running}\" style=\"--from:{from};--to:{to}\">\
+             {client} の期限<i class=\"lease\"></i><em>{expiry}</em>{client}<i class=\"belief\"></i></span>"
+        )
     }
 
     fn database_box(&self) -> String {

@@ -9,7 +9,7 @@ use snapshot_format::Provenance;
 use track::engine::Client::{A, B};
 use track::engine::{Delivery, EventKind, Move, Run, Setup, seconds};
 use track::{Ms, Order, Verb};
-use track_chart::{Tokens, View, draw};
+use track_chart::{LOCK, Tokens, View, draw};
 
 use super::picture::Axes;
 use super::picture::Side::{Above, Below};
@@ -112,12 +112,14 @@ fn slide_at([drift, margin]: [u64; 2]) -> SliderResult {
 
 /// A の解放とリースの失効を、それぞれの時計が数えた長さで呼び直す。`margin` はミリ秒である。
 fn name_deadlines(timeline: &mut Timeline, margin: Ms) {
-    for mark in timeline.steps.iter_mut().flat_map(|step| &mut step.marks) {
-        if mark.label.starts_with("解放") {
-            mark.label = format!("期限: A の時計で {} 秒", seconds(LEASE * ONE - margin));
-        } else if mark.label == "失効" {
-            mark.label = format!("失効: サーバーの時計で {LEASE} 秒");
-        }
+    let marks = timeline.steps.iter_mut().flat_map(|step| &mut step.marks);
+    // ロックのレーンの印は失効だけで、A の最後の印は解放である。
+    let (expiries, others): (Vec<_>, Vec<_>) = marks.partition(|mark| mark.lane == LOCK);
+    for mark in expiries {
+        mark.label = format!("失効: サーバーの時計で {LEASE} 秒");
+    }
+    if let Some(mark) = others.into_iter().rfind(|mark| mark.lane == A.label()) {
+        mark.label = format!("期限: A の時計で {} 秒", seconds(LEASE * ONE - margin));
     }
 }
 

@@ -126,7 +126,7 @@ struct Section {
     heading: String,
     /// 文。段落・項目・行・コードの行の切れ目は改行、表のセルの切れ目はタブ
     text: String,
-    /// ここで説明している言葉
+    /// ここで説明している言葉と、ここにある図やパズルの名前
     defined: Vec<String>,
     /// 表の行
     rows: Vec<Row>,
@@ -190,6 +190,8 @@ struct State {
     row: Option<(Row, usize)>,
     /// 読み飛ばしている要素の名前と、その深さ
     skipped: Option<(String, usize)>,
+    /// 「図 4-1」のような名前。その要素で最初に文字の現れる節のものにする
+    labels: Vec<String>,
     /// 見出しに付けた id
     used: BTreeSet<String>,
 }
@@ -199,6 +201,9 @@ impl State {
     fn tag(&mut self, tag: &Tag) {
         let name: &str = &tag.name;
         let opens = tag.kind == TagKind::StartTag;
+        if self.skipped.is_none() {
+            self.labels.extend(attribute(tag, "aria-label").filter(|it| it.contains(' ')));
+        }
         let is_skipped = self.track_skipped(tag, opens);
         if is_skipped {
             return;
@@ -297,6 +302,9 @@ impl State {
     fn text(&mut self, text: &str) {
         if self.skipped.is_some() {
             return;
+        }
+        if !text.trim().is_empty() {
+            self.now.defined.append(&mut self.labels);
         }
         if self.in_heading {
             self.now.heading.push_str(text);

@@ -244,12 +244,13 @@ impl Entry {
 fn locator_html(part: &Part, chapter: &str, opening: Option<&str>) -> String {
     let title = part.title_html();
     // スタイルシートは、`data-part` を見て、部の中で図の向きをそろえる。
-    let tag =
-        format!(r#"<p class="locator" data-part="{}" data-unsearched>"#, escape(&part.number));
+    let number = escape(&part.number);
+    let tag = format!(r#"<p class="locator" data-part="{number}" data-unsearched>"#);
     match opening {
         None => format!("{tag}<span>{title}</span>{chapter}</p>\n\n"),
         Some(opening) => format!(
-            "<div class=\"opening\" data-unsearched><p class=\"opening-title\">{title}</p>\n\n\
+            "<div class=\"opening\" role=\"group\" aria-label=\"{number}\" data-unsearched>\
+             <p class=\"opening-title\">{title}</p>\n\n\
              {opening}\n\n</div>\n\n{tag}{chapter}</p>\n\n"
         ),
     }

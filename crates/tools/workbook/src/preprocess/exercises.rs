@@ -54,7 +54,7 @@ pub(super) fn frame(root: &Path, markdown: &str, places: &Places) -> Result<Stri
         })?;
         let Kind { label: kind, task } = Catalog::open(root)?.kind(key);
         out.push_str(&format!(
-            "{above}\n<div class=\"exercise\">\n\
+            "{above}\n<div class=\"exercise\" role=\"group\" aria-label=\"{label}\">\n\
              <p class=\"exercise-no\" data-unsearched>{label}・{kind}({task})</p>\n\n\
              ### {exercise}\n\n</div>\n"
         ));
@@ -96,11 +96,16 @@ mod tests {
 
     #[test]
     fn the_frame_holds_the_number_the_title_and_the_statement() {
-        let open = "<div class=\"exercise\">\n<p class=\"exercise-no\" data-unsearched>";
+        let [first, second] = ["演習 2-1", "演習 2-2"].map(|label| {
+            format!(
+                "<div class=\"exercise\" role=\"group\" aria-label=\"{label}\">\n\
+                 <p class=\"exercise-no\" data-unsearched>{label}"
+            )
+        });
         let kind = "Rust(関数の中身を書く)";
         let expected = format!(
-            "## 演習\n\n{open}演習 2-1・{kind}</p>\n\n### 甲\n\n文\n\n{{{{#exercise a/x}}}}\n\n</div>\n\n\n\
-             {open}演習 2-2・{kind}</p>\n\n### 乙\n\n{{{{#exercise a/y}}}}\n\n</div>\n\n\n## 次\n"
+            "## 演習\n\n{first}・{kind}</p>\n\n### 甲\n\n文\n\n{{{{#exercise a/x}}}}\n\n</div>\n\n\n\
+             {second}・{kind}</p>\n\n### 乙\n\n{{{{#exercise a/y}}}}\n\n</div>\n\n\n## 次\n"
         );
         assert_eq!(framed(TWO).unwrap(), expected);
     }

@@ -47,10 +47,14 @@ use terms::Terms;
 /// 同じなら、中で動くほうが外のコマンドに代わる。
 pub const NAME: &str = "workbook";
 
-/// 原稿の `git clone` の行で、公開するときにだけ分かるアドレスの代わりに書く言葉。
-const REPOSITORY: &str = "リポジトリのURL";
+/// リポジトリのアドレスの、book.toml の項目。
+pub(crate) const REPOSITORY: &str = "preprocessor.workbook.repository";
+/// 原稿で、公開するときにだけ分かるそのアドレスの代わりに書く言葉。
+const ADDRESS: &str = "リポジトリのURL";
 /// それを含む行。アドレスがなければ、読者は自分のクローンで読んでいるので、載せない。
 const CLONE: &str = "git clone リポジトリのURL distributed-locks\ncd distributed-locks\n";
+const SOURCE: &str = "<p class=\"repository\">ソースコード: \
+    <a href=\"リポジトリのURL\">リポジトリのURL</a></p>\n";
 
 /// 原稿の書き方を、章が固定した図と表で置き換える前処理。
 #[derive(Default)]
@@ -79,9 +83,6 @@ impl Preprocessor for Workbook {
         let expander = Expander::new(root, &library, &book, &pages)?;
         self.expand(&mut book, context, &expander, &pages)?;
 
-        // 題の上の案内を検索に掛けないように、索引を先に作る。
-        let written = book.chapters().filter(|chapter| chapter.path.is_some());
-        let index: Vec<_> = written.map(search::page).collect();
         let mut locators = BTreeMap::new();
         for (page, _) in &pages {
             let opening = contents::opening(&root.join(src), &page.path)?;
@@ -92,6 +93,8 @@ impl Preprocessor for Workbook {
                 chapter.content.insert_str(0, locator);
             }
         });
+        let written = book.chapters().filter(|chapter| chapter.path.is_some());
+        let index: Vec<_> = written.map(search::page).collect();
 
         // 1 ページだけのときは、ほかのページと共有するファイルを、今ある本のままにする。
         if self.only.is_none() {
@@ -114,7 +117,7 @@ impl Workbook {
         expander: &Expander<'_>,
         pages: &[(Page, String)],
     ) -> Result<()> {
-        let repository = context.config.get::<String>("preprocessor.workbook.repository")?;
+        let repository = context.config.get::<String>(REPOSITORY)?;
         // mdBook の走査は途中でやめられないので、初めのエラーを覚えて、残りのページは飛ばす。
         let mut result = Ok(());
         book.for_each_chapter_mut(|chapter| {
@@ -127,8 +130,8 @@ impl Workbook {
                 return;
             }
             chapter.content = match &repository {
-                Some(address) => chapter.content.replace(REPOSITORY, address),
-                None => chapter.content.replace(CLONE, ""),
+                Some(address) => chapter.content.replace(ADDRESS, address),
+                None => chapter.content.replace(CLONE, "").replace(SOURCE, ""),
             };
             match expander.page(page, &chapter.content, raw) {
                 Ok(content) => chapter.content = content,

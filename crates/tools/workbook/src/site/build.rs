@@ -10,7 +10,7 @@ use mdbook_driver::config::{Config, HtmlConfig};
 
 use crate::assets::summaries;
 use crate::preprocess::Workbook;
-use crate::site::sources::{ORIGIN, SITE_URL, Sources};
+use crate::site::sources::{ORIGIN, SETTINGS, SITE_URL, Sources};
 use crate::site::{links, warnings};
 use crate::system::terminal::say;
 
@@ -113,7 +113,7 @@ fn place(root: &Path, version: &str) -> io::Result<()> {
 fn config(root: &Path) -> Result<Config> {
     let mut config = Config::from_disk(root.join("book.toml"))
         .context("book.toml を読めない。次のメッセージが示す箇所を直す")?;
-    for (name, item) in [(SITE_URL, "output.html.site-url"), (ORIGIN, summaries::ORIGIN)] {
+    for (name, item) in SETTINGS {
         let Some(value) = std::env::var_os(name) else { continue };
         config.set(item, value.to_str().with_context(|| format!("{name} が文字でない"))?)?;
     }

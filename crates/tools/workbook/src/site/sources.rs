@@ -7,12 +7,21 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
+use crate::assets::summaries;
+use crate::preprocess;
 use crate::system::files;
 
-/// 本を配信するパスと、公開するところを渡す環境変数。mdBook も同じ名前で読む。
+/// 本を配信するパス、公開するところ、リポジトリのアドレスを渡す環境変数。mdBook も同じ名前で読む。
 pub(super) const SITE_URL: &str = "MDBOOK_OUTPUT__HTML__SITE_URL";
 pub(super) const ORIGIN: &str = "MDBOOK_PREPROCESSOR__WORKBOOK__ORIGIN";
 
+const REPOSITORY: &str = "MDBOOK_PREPROCESSOR__WORKBOOK__REPOSITORY";
+/// 公開するときの環境変数と、それが上書きする book.toml の項目。
+pub(super) const SETTINGS: [(&str, &str); 3] = [
+    (SITE_URL, "output.html.site-url"),
+    (ORIGIN, summaries::ORIGIN),
+    (REPOSITORY, preprocess::REPOSITORY),
+];
 /// 材料のある、ルートの直下のファイルとディレクトリ。
 const WATCHED: [&str; 5] = ["book.toml", "book", "theme", "crates", "tests"];
 /// ビルドが書くものと、本に載らないもの。ビルドが書くものを見ると、ビルドが次のビルドを起こす。
@@ -56,7 +65,7 @@ impl Sources {
     pub(crate) fn version(&self) -> String {
         let mut hasher = DefaultHasher::new();
         self.0.hash(&mut hasher);
-        [SITE_URL, ORIGIN].map(std::env::var_os).hash(&mut hasher);
+        SETTINGS.map(|(name, _)| std::env::var_os(name)).hash(&mut hasher);
         format!("{:016x}", hasher.finish())
     }
 

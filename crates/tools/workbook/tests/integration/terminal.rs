@@ -110,6 +110,45 @@ fn a_published_page_names_its_own_address() -> Result<()> {
     Ok(())
 }
 
+/// 公開のワークフローが渡す変数は、どれを外しても、違う本と、違う材料のバージョンになる。
+#[test]
+fn every_variable_of_the_pages_workflow_has_an_effect() -> Result<()> {
+    let workflow = include_str!("../../../../../.github/workflows/pages.yml");
+    let names = workflow.lines().filter_map(|line| line.trim().split_once(": ${{"));
+    let names = Vec::from_iter(names.map(|it| it.0).filter(|it| it.starts_with("MDBOOK_")));
+    let book = Fixture::demo()?;
+    put_theme(&book)?;
+    // 本物の表紙とはじめにから、アドレスの入る行を借りる。
+    let pages = concat!(
+        include_str!("../../../../../book/index.md"),
+        include_str!("../../../../../book/introduction.md")
+    );
+    let mut lines = pages.lines().filter(|it| it.contains("リポジトリのURL"));
+    let (link, clone) = lines.next().zip(lines.next()).context("アドレスの入る行がない")?;
+    book.write(
+        "book/demo.md",
+        &format!("# 題\n\n{link}\n\n```\n{clone}\ncd distributed-locks\n```\n"),
+    )?;
+
+    let build_without = |missing: &str| {
+        let value = |name| if name == SITE_URL { "/lock/" } else { "https://example.com" };
+        let variables = names.iter().filter(|it| **it != missing).map(|&it| (it, value(it)));
+        let mut build = Command::new(BINARY);
+        let output = build.current_dir(book.root()).arg("build").envs(variables).output()?;
+        assert!(output.status.success(), "{}", text(&output.stderr));
+        anyhow::Ok([book.page("demo.html")?, book.page(".workbook")?])
+    };
+    let [page, version] = build_without("")?;
+    assert!(page.contains("<a href=\"https://example.com\">"), "{page}");
+    assert!(page.contains("git clone https://example.com "), "{page}");
+    for name in &names {
+        let [other_page, other_version] = build_without(name)?;
+        assert!(other_page != page && other_version != version, "{name} が効いていない");
+        assert!(!other_page.contains("リポジトリのURL"), "{other_page}");
+    }
+    Ok(())
+}
+
 #[test]
 fn a_failed_build_is_one_sentence_and_an_exit_code() -> Result<()> {
     let book = Fixture::demo()?;
