@@ -47,7 +47,15 @@ func With(ctx context.Context, client *clientv3.Client, name string, ttl int,
 	}()
 
 	mutex := concurrency.NewMutex(session, name)
-	if err := mutex.Lock(ctx); err != nil {
+	locked := make(chan error, 1)
+	// WithRequireLeader がないと、孤立したノードで待ち続ける。
+	go func() { locked <- mutex.Lock(clientv3.WithRequireLeader(ctx)) }()
+	select {
+	case err = <-locked:
+	case <-ctx.Done(): // Lock も、etcd が落ちている間は戻らない
+		err = ctx.Err()
+	}
+	if err != nil {
 		return err
 	}
 	return work(ctx, mutex.Header().Revision)

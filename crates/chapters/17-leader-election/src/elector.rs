@@ -25,13 +25,6 @@ impl Timing {
         // 次の延長は `retry_period` のあとに始まり、`renew_deadline` はそこから数える。
         self.retry_period.saturating_add(self.renew_deadline)
     }
-
-    /// リーダーが降りてから、候補が取得できるまでの秒数。降りる前に取得されうるなら `None`。
-    /// 候補は延長が書かれたときから数え、リーダーは、その `reply_delay` 秒あとの応答から数える。
-    #[must_use]
-    pub fn margin(&self, reply_delay: Time) -> Option<Time> {
-        self.lease_duration.checked_sub(self.give_up_after().saturating_add(reply_delay))
-    }
 }
 
 /// Kubernetes の Lease オブジェクトのうち、選出に使うフィールド。

@@ -23,15 +23,15 @@ fn only_the_first_write_on_a_version_wins_and_only_a_new_holder_is_counted() {
 }
 
 #[test]
-fn workers_never_overlap_exactly_when_the_margin_covers_the_drain() {
-    assert_eq!(Timing::KUBERNETES.margin(0), Some(3));
+fn workers_never_overlap_exactly_when_the_sum_fits_in_the_lease() {
     for (renew_deadline, reply_delay) in (5..15).flat_map(|it| [(it, 0), (it, 1), (it, it)]) {
         for retry_period in 1..5 {
             let timing = Timing { renew_deadline, retry_period, ..CUT.timing };
             for drain in 0..6 {
                 let scenario = Scenario { timing, reply_delay, drain, ..CUT };
-                // マージンがない設定(`None`)は、どの `Some` よりも小さい。
-                let is_covered = timing.margin(reply_delay) >= Some(drain);
+                // モデルの時刻には秒の端数がないので、本文の 1 秒は足さなくてよい。
+                let sum = reply_delay + retry_period + renew_deadline + drain;
+                let is_covered = sum <= timing.lease_duration;
                 assert_eq!(never_overlaps(scenario), is_covered, "{scenario:?}");
             }
         }

@@ -205,9 +205,9 @@ fn only_the_order_row_makes_a_retry_safe(session: &mut Session) -> Result<()> {
 
 /// トークン 2 の持ち主が 1 日の売上を書き直し、その前後に、ほかの書き込みが届く。
 fn a_rewrite_survives_only_under_the_three_rules(session: &mut Session) -> Result<()> {
-    session.run("CREATE TABLE sales (day text, item text, total int, PRIMARY KEY (day, item))")?;
-    let rewrite = |day: &str| statements(REWRITE)[0].replace("2026-04-01", day);
-    let check = |day: &str| statements(REWRITE)[1].replace("2026-04-01", day);
+    session.run(statements(REWRITE)[0])?;
+    let rewrite = |day: &str| statements(REWRITE)[1].replace("2026-04-01", day);
+    let check = |day: &str| statements(REWRITE)[2].replace("2026-04-01", day);
     let insert = |day: &str, item: &str, stamp: &str| {
         format!("INSERT INTO sales (day, item, total) VALUES ('{day}', '{item}', 3) {stamp}")
     };
@@ -218,11 +218,11 @@ fn a_rewrite_survives_only_under_the_three_rules(session: &mut Session) -> Resul
 
     // ゾンビは成功と答えられるが、同じ行も、持ち主の書かなかった行も残らない。
     session.run(&insert("2026-04-01", "milk", zombie))?;
-    session.run(statements(REWRITE)[0])?;
+    session.run(statements(REWRITE)[1])?;
     session.run(&insert("2026-04-01", "tea", zombie))?;
     session.run(&insert("2026-04-01", "rice", zombie))?;
     assert_eq!(session.sales("2026-04-01")?, tea);
-    assert_eq!(session.run(statements(REWRITE)[1])?, kept);
+    assert_eq!(session.run(statements(REWRITE)[2])?, kept);
 
     // 削除しなければ、ゾンビの行が残る。
     session.run(
