@@ -181,7 +181,7 @@ pub(crate) fn of_overlap(inspections: &[Inspection]) -> String {
 
 /// 遅れた解放がどうなったかを述べる文。あとの取得のリースを外したものがあれば、それを選ぶ。
 pub(crate) fn of_release(trace: &Trace) -> String {
-    let mut sentences = Vec::new();
+    let mut first = None;
     for (index, event) in trace.events.iter().enumerate() {
         let Some((Request::Release { token, .. }, reply)) = answered(event) else { continue };
         let fate = match monitor_at(trace, index).lease(event.at) {
@@ -199,7 +199,7 @@ pub(crate) fn of_release(trace: &Trace) -> String {
             }
             Some(lease) => format!("は、{} のリースと照合が合わず、拒否された", lease.client),
         };
-        sentences.push(format!("{} {fate}。", name(event)));
+        first.get_or_insert(format!("{} {fate}。", name(event)));
     }
-    sentences.into_iter().next().unwrap_or("遅れて届いた解放はない。".to_owned())
+    first.unwrap_or("遅れて届いた解放はない。".to_owned())
 }

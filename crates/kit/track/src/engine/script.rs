@@ -89,7 +89,7 @@ pub enum ImpossibleMove {
 
 impl fmt::Display for ImpossibleMove {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (ImpossibleMove::Always(sentence) | ImpossibleMove::OnThisProgram(sentence)) = self;
+        let (Always(sentence) | OnThisProgram(sentence)) = self;
         f.write_str(sentence)
     }
 }

@@ -202,7 +202,7 @@ impl State {
         let name: &str = &tag.name;
         let opens = tag.kind == TagKind::StartTag;
         if self.skipped.is_none() {
-            self.labels.extend(attribute(tag, "aria-label").filter(|it| it.contains(' ')));
+            self.labels.extend(attribute(tag, "aria-label"));
         }
         let is_skipped = self.track_skipped(tag, opens);
         if is_skipped {

@@ -12,10 +12,9 @@ use super::catalog::Catalog;
 use crate::progress::ANSWERS;
 use crate::system::files::{self, remedy};
 
-/// 合格した答えと、知らせ終えたことの記録。
+/// 合格した答えと、判定した演習の記録。
 ///
-/// 合格は `演習 ハッシュ値`、本からなくなったと知らせた演習は `dropped 演習`、
-/// 判定した演習は `opened 演習` の 1 行になる。
+/// 合格は `演習 ハッシュ値`、判定した演習は `opened 演習` の 1 行になる。
 /// 1 行ずつ足すだけなので、2 つのコマンドが同時に動いても壊れない。
 const PROGRESS: &str = ".progress";
 
@@ -187,24 +186,6 @@ impl Answers {
     /// 中身が `answer` の答えで合格したことを記録する。
     pub(super) fn remember_pass(&self, key: &str, answer: &str) -> Result<()> {
         self.record(&passed(key, answer))
-    }
-
-    /// 本からなくなった演習の答えのうち、まだ知らせていないもの。呼ぶと、知らせたものとして覚える。
-    pub(super) fn take_dropped(&self) -> Result<Vec<String>> {
-        let told = self.progress()?;
-        let mut dropped = Vec::new();
-        for chapter in files::names(&self.folder())? {
-            let names = files::names(&self.folder().join(&chapter))?;
-            for stem in names.iter().filter_map(|name| name.strip_suffix(".rs")) {
-                let key = format!("{chapter}/{stem}");
-                let line = format!("dropped {key}");
-                if !self.catalog.keys.contains(&key) && !told.contains(&line) {
-                    self.record(&line)?;
-                    dropped.push(key);
-                }
-            }
-        }
-        Ok(dropped)
     }
 
     /// [`PROGRESS`] の行。初めはファイルがない。壊れた行があっても、ほかの行は使える。

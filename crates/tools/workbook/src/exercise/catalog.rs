@@ -40,8 +40,6 @@ pub(crate) struct Catalog {
     folders: Vec<String>,
     /// `keys` のうち、穴埋めのもの
     fill_in: Vec<String>,
-    /// 本からなくした `章/名前`
-    pub(super) dropped: Vec<String>,
 }
 
 impl Catalog {
@@ -51,14 +49,13 @@ impl Catalog {
         struct List {
             exercises: Vec<String>,
             fill_in: Vec<String>,
-            dropped: Vec<String>,
         }
         let name = format!("{FOLDER}/exercises.toml");
-        let List { exercises: folders, fill_in, dropped } =
+        let List { exercises: folders, fill_in } =
             toml::from_str(&read(root, &name)?).with_context(|| format!("{name} を読めない"))?;
         // 章の番号は改訂で変わるので、演習の名前と答えのパスには入れない。
         let keys = folders.iter().map(|folder| without_number(folder).to_owned()).collect();
-        Ok(Catalog { root: root.to_owned(), keys, folders, fill_in, dropped })
+        Ok(Catalog { root: root.to_owned(), keys, folders, fill_in })
     }
 
     /// [`FOLDER`] から見た、演習 `key` のフォルダー。
@@ -203,10 +200,9 @@ mod tests {
     }
 
     #[test]
-    fn fill_in_names_only_present_exercises_and_dropped_only_absent_ones() {
-        let Catalog { keys, fill_in, dropped, .. } = catalog();
+    fn fill_in_names_only_present_exercises() {
+        let Catalog { keys, fill_in, .. } = catalog();
         assert!(fill_in.iter().all(|it| keys.contains(it)), "{fill_in:?}");
-        assert!(!dropped.iter().any(|it| keys.contains(it)), "{dropped:?}");
     }
 
     #[test]

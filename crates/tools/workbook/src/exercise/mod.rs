@@ -17,14 +17,13 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result};
 
 use answers::Answers;
 use args::{Action, Exercise};
 use catalog::Catalog;
 use judge::Outcome;
 
-use crate::progress::ANSWERS;
 use crate::system::interrupt::{self, until_stopped};
 use crate::system::terminal::{print, say};
 
@@ -38,16 +37,15 @@ pub(crate) fn run(root: &Path, arguments: Exercise) -> Result<ExitCode> {
     let answers = Answers { catalog: Catalog::open(root)? };
     let catalog = &answers.catalog;
     let limit = Duration::from_secs(arguments.limit);
-    tell_dropped(&answers)?;
     let find = |name: Option<String>| match name {
-        Some(name) => find_named(&answers, &name),
+        Some(name) => catalog.find(&name),
         None => answers.opened()?.or(answers.next()?).context("4-1 のように、演習を指定する。"),
     };
 
     // サブコマンドは、名前やオプションと一緒には書けない。clap が先にエラーにする。
     match (arguments.action, arguments.name) {
         (None, name) if arguments.watch => {
-            let named = name.map(|name| find_named(&answers, &name)).transpose()?;
+            let named = name.map(|name| catalog.find(&name)).transpose()?;
             match named.or(answers.current()?) {
                 Some(key) => until_stopped(watch::run(&answers, key, limit), ())?,
                 None => say(FINISHED),
@@ -68,27 +66,6 @@ pub(crate) fn run(root: &Path, arguments: Exercise) -> Result<ExitCode> {
         (Some(Action::Reset { name }), _) => reset(&answers, find(name)?)?,
     }
     Ok(ExitCode::SUCCESS)
-}
-
-/// 打たれた名前の演習。本からなくなったものなら、選び直せるように一覧を見せる。
-fn find_named<'a>(answers: &'a Answers, name: &str) -> Result<&'a str> {
-    if answers.catalog.dropped.iter().any(|it| it == name) {
-        list::show(answers)?;
-        bail!("演習 {name} は、本からなくなった。上の一覧から選ぶ。");
-    }
-    answers.catalog.find(name)
-}
-
-/// 本からなくなった演習に答えがあれば、一度だけ知らせる。
-fn tell_dropped(answers: &Answers) -> Result<()> {
-    let dropped = answers.take_dropped()?;
-    if !dropped.is_empty() {
-        let keys = dropped.join("、");
-        tell(&format!(
-            "次の演習は、本からなくなった。答えは {ANSWERS} にそのまま残してある: {keys}\n"
-        ));
-    }
-    Ok(())
 }
 
 /// 次に解く演習か、すべて解き終えたことを述べる文。

@@ -108,7 +108,7 @@ const ADVICE: &[(&str, &[&str], &str)] = &[
 type Matcher = fn(&str, &str) -> bool;
 
 /// ソースの拡張子と、動くが思ったとおりには動かない書き方と、そのわけ。空の拡張子は、どの言語にも合う。
-const SLIPS: [(&str, Matcher, &str); 4] = [
+const SLIPS: [(&str, Matcher, &str); 3] = [
     ("", is_uncalled, "かっこがないので、呼び出していない。"),
     ("go", handles_a_copy, "レシーバーに * がないと、フィールドの変更は捨てられる。"),
     (
@@ -116,7 +116,6 @@ const SLIPS: [(&str, Matcher, &str); 4] = [
         |line, _| mentions(line, &["async def run(io", "async def handle(self"]),
         "io の操作も handle も、結果をそのまま返す。async と await は使わない。",
     ),
-    ("py", is_lost_assignment, "self. がないので、この値は残らない。"),
 ];
 
 /// `line` が、`disk.sync` か `io.inspect` を、名前だけの文にしているか。
@@ -128,7 +127,8 @@ fn is_uncalled(line: &str, _: &str) -> bool {
 
 /// `line` が値のレシーバーの `handle` で、`file` が、同じ名前のレシーバーのフィールドに代入するか。
 fn handles_a_copy(line: &str, file: &str) -> bool {
-    let ["func", receiver, kind, method, ..] = words(line)[..] else { return false };
+    let words = Vec::from_iter(line.split_whitespace());
+    let ["func", receiver, kind, method, ..] = words[..] else { return false };
     let assigns = |line: &str| {
         let target = line.split([' ', '+']).next().unwrap_or_default().trim();
         let field = target.strip_prefix(&format!("{}.", &receiver[1..]));
@@ -138,24 +138,6 @@ fn handles_a_copy(line: &str, file: &str) -> bool {
         && !kind.starts_with('*')
         && method.starts_with("handle(")
         && file.lines().any(assigns)
-}
-
-/// `line` が、属性と同じ名前のローカル変数に代入し、その関数がその変数を一度も読まないか。
-fn is_lost_assignment(line: &str, file: &str) -> bool {
-    let [name, "=", ..] = words(line)[..] else { return false };
-    let is_part = |it: char| it.is_alphanumeric() || it == '_' || it == '.';
-    let uses = |body: &str| {
-        body.split(|it| !is_part(it)).filter(|it| it.split('.').next() == Some(name)).count()
-    };
-    let mut bodies = file.split("def ").skip(1).filter(|body| body.contains(line));
-    // f 文字列の中で読んでいても、ここからは見えない。
-    line.starts_with("        ")
-        && file.contains(&format!("self.{name} "))
-        && bodies.all(|body| uses(body) == 1 && !mentions(body, &["f\"", "f'"]))
-}
-
-fn words(line: &str) -> Vec<&str> {
-    line.split_whitespace().collect()
 }
 
 /// 不合格の報告 `report` に、場所と直し方を添える。`notes` は、実行を繰り返して分かったことである。
@@ -272,7 +254,7 @@ fn advice(sources: &Sources, message: &str) -> String {
 /// ビルドか読み込みのエラー `messages` から、Node.js の内部の行を除き、直し方を添える。
 pub(crate) fn explain_build(sources: &Sources, messages: &str) -> String {
     let root = format!("{}/", env::current_dir().unwrap_or_default().display());
-    let lines = messages.split_inclusive('\n').map(decode_file_url);
+    let lines = messages.split_inclusive('\n').map(|it| without_file_url(it, &sources.directory));
     let mut text = lines.collect::<String>().replace(&root, "");
     if sources.language.extension == "ts" {
         // 場所とエラーの文のあとは、スタックトレースである。
@@ -284,19 +266,12 @@ pub(crate) fn explain_build(sources: &Sources, messages: &str) -> String {
     format!("{}\n\n{}", text.trim_end(), advice(sources, messages)).trim_end().to_owned()
 }
 
-/// `line` の `file://` の URL を、パスに戻す。Node.js は、空白や日本語を `%20` の形で書く。
-fn decode_file_url(line: &str) -> String {
+/// `line` の `file://` の URL を、`directory` からのパスにする。
+/// Node.js は、プロジェクトの場所の空白や日本語を、`%20` の形で書く。
+fn without_file_url(line: &str, directory: &str) -> String {
     let Some((before, url)) = line.split_once("file://") else { return line.to_owned() };
-    let mut pieces = url.split('%');
-    let mut bytes = Vec::from(pieces.next().unwrap_or_default());
-    for piece in pieces {
-        let Some(Ok(byte)) = piece.get(..2).map(|it| u8::from_str_radix(it, 16)) else {
-            return line.to_owned();
-        };
-        bytes.push(byte);
-        bytes.extend(piece[2..].bytes());
-    }
-    format!("{before}{}", String::from_utf8_lossy(&bytes))
+    let start = url.rfind(&format!("/{directory}/")).map_or(0, |at| at + 1);
+    format!("{before}{}", &url[start..])
 }
 
 /// TypeScript のコンパイラ。`npm install` で入る。

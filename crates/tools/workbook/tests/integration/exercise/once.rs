@@ -219,25 +219,13 @@ fn a_file_or_a_link_in_place_of_the_answers_folder_is_not_replaced() {
 }
 
 #[test]
-fn an_answer_to_a_dropped_exercise_stays_and_is_told_once() {
-    let book = Book::new();
-    // `lease/expiry` は、この本にない演習である。
-    book.write("answers/lease/expiry.rs", "解いた");
-    book.solve(SECOND);
-    book.expect(&[], 0, &["そのまま残してある: lease/expiry\n"]);
-    let again = book.expect(&[], 0, &[]);
-    assert!(!again.contains("lease/expiry"));
-    assert_eq!(book.read("answers/lease/expiry.rs"), "解いた");
-}
-
-#[test]
-fn a_dropped_name_gets_a_sentence_and_the_list_and_keeps_its_answer() {
+fn an_answer_to_an_exercise_of_an_older_edition_is_left_alone() {
     let book = Book::new();
     for key in ["redlock/node", "consensus/commit", "calling-code/name"] {
         let file = format!("answers/{key}.rs");
         book.write(&file, "解いた");
         for arguments in [&[key][..], &[key, "--watch"], &["hint", key], &["reset", key]] {
-            book.expect(arguments, 1, &[&format!("{key} は、本からなくなった"), "- 演習 8-1"]);
+            book.expect(arguments, 1, &[&format!("{key} という演習はない")]);
             assert_eq!(book.read(&file), "解いた");
         }
     }
