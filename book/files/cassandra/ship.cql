@@ -1,4 +1,4 @@
--- 在庫と注文を同じパーティションに置く。STATIC のカラムは、パーティションに 1 つだけある。
+-- 行は注文ごとで、STATIC の在庫は商品に 1 つ。最初の在庫も IF NOT EXISTS で入れる。
 CREATE TABLE stock (item text, order_id int,
   amount int STATIC, version int STATIC, PRIMARY KEY (item, order_id));
 

@@ -62,9 +62,10 @@ fn restart(events: &[Event]) -> Option<String> {
     let index = events
         .iter()
         .position(|it| matches!(it.what, EventKind::Restarted(it) if it.role == Role::Lock))?;
-    let grant = events[index..].iter().find(|it| is_grant(it))?;
-    let (_, Reply::Granted { token, .. }) = answered(grant)? else { return None };
-    Some(format!("再起動のあとの最初の取得は、{} で、トークンは {token} だった。", name(grant)))
+    events[index..].iter().find_map(|it| {
+        let (_, Reply::Granted { token, .. }) = answered(it)? else { return None };
+        Some(format!("再起動のあとの最初の取得は、{} で、トークンは {token} だった。", name(it)))
+    })
 }
 
 /// `write` 番目の出来事が受理された書き込みなら、その値のもとになった読み取りとの組。

@@ -16,7 +16,7 @@ use crate::judge::verdict::{Judged, Verdict};
 const MOST_RUNS: usize = 150_000;
 /// ランダムな実行の数。
 const WALKS: usize = 400;
-/// 2001 年の Unix 時間(秒)。初めからこれより大きいトークンは、時計から作ったものかもしれない。
+/// 2001 年の Unix 時間(秒)。初めからこれより大きいトークンは、時計から作ったものと疑う。
 const UNIX_TIME: u64 = 1_000_000_000;
 
 /// 合格した判定が試したこと。表示すると、それを述べる文になる。

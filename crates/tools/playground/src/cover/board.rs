@@ -21,7 +21,6 @@ pub(super) struct Board {
 }
 
 /// ワーカーが、取得してから解放するまで。その間は、失効しても持っているつもりでいる。
-#[derive(Clone, Copy)]
 struct Tenure {
     client: Client,
     since: Ms,
@@ -197,13 +196,15 @@ impl Board {
         let end = until.unwrap_or(self.run.world().now());
         let [from, to] =
             [self.seen_at.min(end), end].map(|at| (at.saturating_sub(since) * 100 / ttl).min(150));
-        let flag = |is_set, name| if is_set { name } else { "" };
-        let stopped = flag(events.iter().any(|it| it.what == EventKind::Paused), " stopped");
-        let running = flag(from < to, " running");
-        let expiry = flag(to >= 100, "失効");
+        let is_stopped = events.iter().any(|it| it.what == EventKind::Paused);
+        let (stopped, name) = if is_stopped { (" stopped", "停止") } else { ("", "経過") };
+        let running = if from < to { " running" } else { "" };
+        let expiry = if to >= 100 { "失効" } else { "" };
         format!(
             "<span class=\"bars worker-{client}{stopped}{running}\" style=\"--from:{from};--to:{to}\">\
-             {client} の期限<i class=\"lease\"></i><em>{expiry}</em>{client}<i class=\"belief\"></i></span>"
+             {client} の期限<i class=\"lease\"></i><em>{expiry}</em>\
+             {name} {}<i class=\"belief\"></i></span>",
+            span(end - since)
         )
     }
 

@@ -53,8 +53,8 @@ pub(crate) const REPOSITORY: &str = "preprocessor.workbook.repository";
 const ADDRESS: &str = "リポジトリのURL";
 /// それを含む行。アドレスがなければ、読者は自分のクローンで読んでいるので、載せない。
 const CLONE: &str = "git clone リポジトリのURL distributed-locks\ncd distributed-locks\n";
-const SOURCE: &str = "<p class=\"repository\">ソースコード: \
-    <a href=\"リポジトリのURL\">リポジトリのURL</a></p>\n";
+const SOURCE: &str = "<p class=\"repository\">ソースコードは \
+    <a href=\"リポジトリのURL\">リポジトリのURL</a> にある。</p>\n";
 
 /// 原稿の書き方を、章が固定した図と表で置き換える前処理。
 #[derive(Default)]

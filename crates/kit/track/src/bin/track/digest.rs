@@ -70,7 +70,7 @@ fn is_foreign(path: &Path) -> bool {
     is_generated || FOREIGN.contains(&&*name) || path.join("pyvenv.cfg").exists()
 }
 
-/// `path` の最後の `.` からあとが、`extensions` のどれかか。
+/// `path` の最後の `.` からあとが、`extensions` のどれかであるか。
 fn ends_in(path: &Path, extensions: &[&str]) -> bool {
     path.to_string_lossy().rsplit_once('.').is_some_and(|it| extensions.contains(&it.1))
 }
