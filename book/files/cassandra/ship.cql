@@ -1,4 +1,4 @@
--- 行は注文ごとで、STATIC の在庫は商品に 1 つ。最初の在庫も IF NOT EXISTS で入れる。
+-- STATIC のカラムは、同じ商品のすべての注文の行で共有される。
 CREATE TABLE stock (item text, order_id int,
   amount int STATIC, version int STATIC, PRIMARY KEY (item, order_id));
 

@@ -199,7 +199,7 @@ impl Board {
         let is_stopped = events.iter().any(|it| it.what == EventKind::Paused);
         let (stopped, name) = if is_stopped { (" stopped", "停止") } else { ("", "経過") };
         let running = if from < to { " running" } else { "" };
-        let expiry = if to >= 100 { "失効" } else { "" };
+        let expiry = if to >= 100 { "失効" } else { until.map_or("", |_| "解放") };
         format!(
             "<span class=\"bars worker-{client}{stopped}{running}\" style=\"--from:{from};--to:{to}\">\
              {client} の期限<i class=\"lease\"></i><em>{expiry}</em>\
