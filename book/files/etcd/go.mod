@@ -3,6 +3,7 @@ module locks/etcdlock
 go 1.26.7
 
 require (
+	go.etcd.io/etcd/api/v3 v3.7.5
 	go.etcd.io/etcd/client/v3 v3.7.5
 	google.golang.org/grpc v1.83.2
 )

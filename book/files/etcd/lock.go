@@ -3,8 +3,10 @@ package etcdlock
 
 import (
 	"context"
+	"errors"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/client/v3/concurrency"
 	"google.golang.org/grpc"
@@ -18,6 +20,7 @@ func NewClient(endpoints []string) (*clientv3.Client, error) {
 	reconnect.Backoff.MaxDelay = 8 * time.Second // 既定の 120 秒では、復旧に気づくのが遅い
 	return clientv3.New(clientv3.Config{
 		Endpoints:            endpoints,        // すべてのノードを並べる
+		DialTimeout:          20 * time.Second, // 最初の延長を待つ時間にもなる
 		DialKeepAliveTime:    10 * time.Second, // gRPC の許す最短
 		DialKeepAliveTimeout: 3 * time.Second,
 		DialOptions:          []grpc.DialOption{grpc.WithConnectParams(reconnect)},
@@ -48,8 +51,7 @@ func With(ctx context.Context, client *clientv3.Client, name string, ttl int,
 
 	mutex := concurrency.NewMutex(session, name)
 	locked := make(chan error, 1)
-	// WithRequireLeader がないと、孤立したノードで待ち続ける。
-	go func() { locked <- mutex.Lock(clientv3.WithRequireLeader(ctx)) }()
+	go func() { locked <- lock(ctx, mutex) }()
 	select {
 	case err = <-locked:
 	case <-ctx.Done(): // Lock も、etcd が落ちている間は戻らない
@@ -59,4 +61,14 @@ func With(ctx context.Context, client *clientv3.Client, name string, ttl int,
 		return err
 	}
 	return work(ctx, mutex.Header().Revision)
+}
+
+// lock は、ノードがリーダーを見失ったら、同じセッションで 1 回だけ並び直す。
+func lock(ctx context.Context, mutex *concurrency.Mutex) error {
+	ctx = clientv3.WithRequireLeader(ctx) // ないと、孤立したノードで待ち続ける
+	err := mutex.Lock(ctx)
+	if errors.Is(err, rpctypes.ErrNoLeader) {
+		return mutex.Lock(ctx)
+	}
+	return err
 }

@@ -298,7 +298,7 @@ fn an_event_is_wrapped_in_its_column_and_the_written_moves_are_kept() {
 fn a_miss_is_told_how_near_it_came() {
     let tail = "pause A; order B 5; after B WRITE; resume A";
     for (name, moves, words) in [
-        ("late-token", &*format!("order A 3; after A ACQUIRE; {tail}"), "そのあと 12 秒の 95"),
+        ("late-token", &*format!("order A 3; after A ACQUIRE; {tail}"), "読んだのは、12 秒の 95"),
         (
             "late-token",
             &format!("order A 3; before A WRITE; {tail}"),
