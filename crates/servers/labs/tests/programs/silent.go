@@ -59,16 +59,21 @@ func main() {
 		acquired.Add(1)
 		go func() {
 			name := fmt.Sprintf("%s-%d-%d", kind, ttl, holder)
-			err := etcdlock.With(context.Background(), client, name, ttl,
-				func(ctx context.Context, _ int64) error {
-					acquired.Done()
-					work(ctx, client)
-					lost.Add(1)
-					return nil
-				})
-			if err != nil {
-				log.Fatal(err)
+			hold := func(ctx context.Context, _ int64) error {
+				acquired.Done()
+				work(ctx, client)
+				lost.Add(1)
+				return nil
 			}
+			// 混んだマシンでは、取得がエラーになる。ページのとおり、間隔を空けて呼び直す。
+			var err error
+			for range 10 {
+				if err = etcdlock.With(context.Background(), client, name, ttl, hold); err == nil {
+					return
+				}
+				time.Sleep(time.Second)
+			}
+			log.Fatal(err)
 		}()
 	}
 	acquired.Wait()

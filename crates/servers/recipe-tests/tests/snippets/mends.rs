@@ -103,6 +103,22 @@ fn skip_locked_hands_out_a_job_once_only_inside_a_transaction() -> Result<()> {
     Ok(())
 }
 
+#[test]
+#[ignore = "サーバーが要る"]
+fn a_join_locks_the_shared_parent_unless_the_table_is_named() -> Result<()> {
+    let (_sandbox, [mut a, mut b]) = start_postgres()?;
+    a.batch_execute(TABLES)?;
+    a.batch_execute("INSERT INTO shipments VALUES (3), (5)")?;
+    for (table, is_kept_waiting) in [("", true), ("OF shipments", false)] {
+        let join = "SELECT count FROM shipments JOIN stock ON true WHERE count = :count";
+        let take = format!("{join} FOR UPDATE {table} NOWAIT");
+        send(&mut a, &["BEGIN", &take], &[(":count", 3)])?;
+        assert_eq!(send(&mut b, &[&take], &[(":count", 5)]).is_err(), is_kept_waiting);
+        a.batch_execute("COMMIT")?;
+    }
+    Ok(())
+}
+
 /// 失効した A(トークン 1)の 97 が、B(トークン 2)の読み取りと書き込みの間に届く。
 #[test]
 #[ignore = "サーバーが要る"]
