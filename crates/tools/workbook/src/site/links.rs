@@ -19,7 +19,7 @@ const PRINT: &str = "print.html";
 const AROUND: usize = 15;
 /// 文に残っていてはいけない記号と、それを知らせる文の続き。
 const STRAY_MARKS: [(&str, &str); 3] = [
-    ("**", "に ** が残っている。括弧や句点の隣では強調と読まれない。<strong>…</strong> で囲む。"),
+    ("**", "に ** が残っている。閉じ忘れなら閉じ、括弧や句点の隣なら <strong>…</strong> で囲む。"),
     ("{{#", "の {{# が置き換えられていない。}} までを 1 行に書く。"),
     ("{{=", "の {{= が置き換えられていない。}} までを 1 行に書く。"),
 ];
@@ -209,7 +209,7 @@ mod tests {
     fn stray_marks_are_reported() {
         assert_eq!(
             problems(&[("a.html", "<p>要は**「持つ」**こと</p><code>**</code>")]),
-            "a.md: 「要は**「持つ」**こと」に ** が残っている。括弧や句点の隣では強調と読まれない。\
+            "a.md: 「要は**「持つ」**こと」に ** が残っている。閉じ忘れなら閉じ、括弧や句点の隣なら \
              <strong>…</strong> で囲む。"
         );
         assert!(problems(&[("a.html", "<p>{{#timeline a</p>")]).contains("置き換えられていない"));
